@@ -12,6 +12,8 @@ const MAX_SCALE = 1.3;
 const MIN_SCALE = 0.93;
 // A wider frame shows the same layout, larger.
 const FULL_WIDTH = 720;
+const SCROLLING_WIDTH = 560;
+const STRETCH = 1.35;
 
 /**
  * @param {Pen} pen
@@ -28,12 +30,31 @@ function drawWith(pen, figure) {
 export const drawFigure = figure => drawWith(new Pen(), figure);
 
 /**
+ * A figure grows taller, and then wider than its frame, if fewer of its labels are left out that way.
+ * @param {Figure} figure
+ * @param {number} width
+ */
+function drawLegibly(figure, width) {
+  let best = new Pen(width);
+  let picture = drawWith(best, figure);
+  const roomier = [new Pen(width, STRETCH), ...width < SCROLLING_WIDTH ? [new Pen(SCROLLING_WIDTH, STRETCH)] : []];
+  for (const pen of roomier) {
+    if (best.omitted === 0) break;
+    const other = drawWith(pen, figure);
+    if (pen.omitted >= best.omitted) continue;
+    best = pen;
+    picture = other;
+  }
+  return picture;
+}
+
+/**
  * The figure fills its frame, but its words stay readable: a frame that is too small scrolls.
  * @param {Figure} figure
  * @param {number} frameWidth
  */
 function drawFitted(figure, frameWidth) {
-  const picture = drawWith(new Pen(Math.min(frameWidth / MIN_SCALE, Math.max(FULL_WIDTH, frameWidth / MAX_SCALE))), figure);
+  const picture = drawLegibly(figure, Math.min(frameWidth / MIN_SCALE, Math.max(FULL_WIDTH, frameWidth / MAX_SCALE)));
   const [width, height] = ["width", "height"].map(side => Number(picture.getAttribute(side)));
   const scale = Math.max(MIN_SCALE, Math.min(MAX_SCALE, frameWidth / width));
   Object.assign(picture.style, { width: `${width * scale}px`, height: `${height * scale}px`, minHeight: `${height * MIN_SCALE}px` });

@@ -1,20 +1,41 @@
 // A figure of boxes and arrows, in a ring or in columns.
-import { between, onPress, sizeOf } from "./pen.js";
+import { between, onPress, overlap } from "./pen.js";
+import { sizeOf, wrapped, wrapToFit } from "./text.js";
 
 /** @typedef {import("./pen.js").Area} Area */
 /** @typedef {import("./pen.js").Vertex} Vertex */
 
+/** @param {Area[]} areas */
+function extentOf(areas) {
+  const left = Math.min(...areas.map(({ x, width }) => x - width / 2));
+  return { left, width: Math.max(...areas.map(({ x, width }) => x + width / 2)) - left };
+}
+
+/** @param {Area[]} areas Whether two are too close for an arrow between them, or in a small ring for its label. */
+const isCramped = areas => areas.some((area, i) => areas.slice(0, i).some(other =>
+  overlap({ ...area, width: area.width + (areas.length > 4 ? 40 : 95), height: area.height + 26 }, other)));
+
 /**
+ * In a frame the ring is as wide as there is room, and grows until its boxes are apart.
+ * @param {import("./pen.js").Pen} pen
  * @param {Vertex[]} vertices
  * @returns {Area[]}
  */
-function inRing(vertices) {
+function inRing(pen, vertices) {
   const radius = vertices.length <= 3 ? 115 : 75 + 20 * vertices.length;
   const first = vertices.length === 2 ? -Math.PI / 2 : 0;
-  return vertices.map((vertex, i) => {
-    const angle = first + 2 * Math.PI * i / vertices.length;
-    return { x: 1.7 * radius * Math.sin(angle), y: -radius * Math.cos(angle), ...sizeOf(vertex.text, 6) };
-  });
+  const boxes = vertices.map((vertex, i) => ({ angle: first + 2 * Math.PI * i / vertices.length, ...sizeOf(vertex.text, 6) }));
+  /** @type {(across: number, down: number) => Area[]} */
+  const ellipse = (across, down) => boxes.map(({ angle, ...size }) => ({ x: across * Math.sin(angle), y: -down * Math.cos(angle), ...size }));
+  if (!pen.isFitting) return ellipse(1.7 * radius, radius);
+  const widest = Math.min(...boxes.map(({ angle, width }) => (pen.room - width - 1) / 2 / Math.abs(Math.sin(angle))));
+  let across = Math.max(40, Math.min(1.7 * radius * pen.stretch, widest));
+  let down = radius * pen.stretch;
+  while (isCramped(ellipse(across, down))) {
+    if (down > 1.3 * radius) across *= 1.1;
+    down *= 1.05;
+  }
+  return ellipse(across, down);
 }
 
 /**
@@ -35,6 +56,22 @@ function inColumns(vertices, gap) {
 }
 
 /**
+ * @param {import("./pen.js").Pen} pen
+ * @param {Vertex[]} vertices
+ * @param {import("./pen.js").Arrow[]} arrows
+ * @param {number} lineWidth
+ */
+function layOut(pen, vertices, arrows, lineWidth) {
+  const boxes = vertices.map(vertex => wrapped(vertex, lineWidth));
+  const isRing = vertices.some(vertex => vertex.column === undefined);
+  const [forMany, besideLabel] = lineWidth === Infinity ? [64, 60] : [40, 30];
+  const labels = arrows.filter(arrow => arrow.text).map(arrow => sizeOf(wrapped(arrow, lineWidth).text).width + besideLabel);
+  const gap = Math.max(arrows.length > vertices.length ? forMany : 18, ...labels);
+  const areas = isRing ? inRing(pen, boxes) : inColumns(boxes, gap).map(area => ({ ...area, y: area.y * pen.stretch }));
+  return { boxes, areas, isRing, ...extentOf(areas) };
+}
+
+/**
  * Where an arrow leaves a box. Between columns it leaves at the side, so that it crosses no neighbour.
  * @param {Area} box
  * @param {Area} other
@@ -52,10 +89,10 @@ function edgeOf(box, other, isRing) {
  * @param {import("./pen.js").Arrow[]} arrows
  */
 export function drawGraph(pen, vertices, arrows) {
-  const isRing = vertices.some(vertex => vertex.column === undefined);
-  const gap = Math.max(arrows.length > vertices.length ? 64 : 18, ...arrows.map(({ text }) => text ? sizeOf(text).width + 60 : 0));
-  const areas = isRing ? inRing(vertices) : inColumns(vertices, gap);
-  for (const [i, vertex] of vertices.entries()) {
+  const { boxes, areas, isRing, left, width } = wrapToFit(pen.room, lineWidth => layOut(pen, vertices, arrows, lineWidth));
+  const spare = Math.max(0, pen.room - width) / 2;
+  pen.bounds = { left: left - spare, right: left + width + spare };
+  for (const [i, vertex] of boxes.entries()) {
     const box = pen.box(vertex, areas[i]);
     if (vertex.move) onPress(box, () => box.dispatchEvent(new CustomEvent("move", { bubbles: true, detail: vertex.move })));
   }
@@ -67,8 +104,6 @@ export function drawGraph(pen, vertices, arrows) {
     const hasTwin = arrows.some(other => other.from === arrow.to && other.to === arrow.from);
     const right = hasTwin ? { x: (from.y - to.y) / length, y: (to.x - from.x) / length } : { x: 0, y: 0 };
     const [start, end] = [edgeOf(from, to, isRing), edgeOf(to, from, isRing)].map(({ x, y }) => ({ x: x + 5 * right.x, y: y + 5 * right.y }));
-    const { width, height } = sizeOf(arrow.text, 2);
-    const clear = (Math.abs(right.x) * width + Math.abs(right.y) * height) / 2;
-    pen.arrow(arrow, start, end, { x: right.x * clear, y: right.y * clear });
+    pen.arrow(arrow, start, end, right);
   }
 }

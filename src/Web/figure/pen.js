@@ -1,4 +1,5 @@
-// What all figures are drawn with: words, boxes and arrows in SVG. A saved diagram has these modules too, so they import only each other.
+// What all figures are drawn with: words, boxes and arrows in SVG.
+import { LINE, sizeOf, wrapped } from "./text.js";
 
 /**
  * @typedef {{text: string, ink: string}} Box
@@ -11,10 +12,7 @@
  * @typedef {Point & {width: number, height: number}} Area Its point is its middle.
  */
 
-export const LINE = 16;
-
-const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
-ruler.font = '13px system-ui, "Segoe UI", Roboto, "DejaVu Sans", sans-serif';
+const BORDER = 6;
 
 /**
  * @param {string} tag
@@ -28,17 +26,11 @@ export function shape(tag, attributes, ...children) {
   return element;
 }
 
-/** @param {string} text */
-export function sizeOf(text, padding = 0) {
-  const lines = text.split("\n");
-  return { width: Math.max(...lines.map(line => ruler.measureText(line).width)) + 3 * padding, height: lines.length * LINE + 2 * padding };
-}
-
 /**
  * @param {Area} one
  * @param {Area} other
  */
-const overlap = (one, other) =>
+export const overlap = (one, other) =>
   2 * Math.abs(one.x - other.x) < one.width + other.width && 2 * Math.abs(one.y - other.y) < one.height + other.height;
 
 /**
@@ -66,18 +58,62 @@ export class Pen {
   #words = shape("g", {});
   /** @type {Area[]} */
   #taken = [];
+  /** Labels stay between these. */
+  bounds = { left: -Infinity, right: Infinity };
+  /** How many labels found no free place. */
+  omitted = 0;
+
+  /**
+   * @param {number} width Of the frame to lay the figure out for. Without one, it has its natural size and all its labels.
+   * @param {number} stretch How much taller than usual it is, to make room for labels.
+   */
+  constructor(width = Infinity, stretch = 1) {
+    this.isFitting = width < Infinity;
+    this.room = width - 2 * BORDER;
+    this.stretch = stretch;
+  }
+
+  get bottom() {
+    return Math.max(...this.#taken.map(({ y, height }) => y + height / 2));
+  }
 
   /**
    * @param {Box} box
-   * @param {Point[]} places The words go to the first that is free, or else to the first.
+   * @param {Point} point
    */
-  write({ text, ink }, ...places) {
-    const areas = places.map(place => ({ ...place, ...sizeOf(text, 1) }));
-    const area = areas.find(one => !this.#taken.some(other => overlap(one, other))) ?? areas[0];
+  write({ text, ink }, { x, y }) {
     const lines = text.split("\n");
-    if (text) this.#taken.push(area);
+    if (text) this.#taken.push({ x, y, ...sizeOf(text, 1) });
     return this.#words.appendChild(shape("g", { class: ink },
-      ...lines.map((line, i) => shape("text", { x: area.x, y: area.y + (i - (lines.length - 1) / 2) * LINE + 4.5 }, line))));
+      ...lines.map((line, i) => shape("text", { x, y: y + (i - (lines.length - 1) / 2) * LINE + 4.5 }, line))));
+  }
+
+  /**
+   * Writes at the first place that is free. In a frame, a label may also move aside or wrap; if that does not help, it becomes a tooltip.
+   * @param {Box} box
+   * @param {(size: {width: number, height: number}) => Point[]} placesFor
+   */
+  label(box, placesFor) {
+    for (const lineWidth of this.isFitting ? [this.room / 2, 110, 60] : [Infinity]) {
+      const label = wrapped(box, lineWidth);
+      const place = this.#freePlace(sizeOf(label.text, 1), placesFor(sizeOf(label.text)));
+      if (place) return this.write(label, place);
+    }
+    if (!this.isFitting || !box.text) return this.write(box, placesFor(sizeOf(box.text))[0]);
+    this.omitted++;
+    return this.#words.appendChild(shape("g", { class: box.ink }, shape("title", {}, box.text)));
+  }
+
+  /** @type {(size: {width: number, height: number}, places: Point[]) => Point | undefined} */
+  #freePlace({ width, height }, places) {
+    const { left, right } = this.bounds;
+    for (const shift of this.isFitting ? [0, 0.25, -0.25, 0.5, -0.5] : [0]) {
+      for (const { x, y } of places) {
+        const area = { x: Math.max(left + width / 2, Math.min(right - width / 2, x + shift * width)), y, width, height };
+        if (!this.#taken.some(other => overlap(area, other))) return area;
+      }
+    }
+    return undefined;
   }
 
   /**
@@ -110,21 +146,26 @@ export class Pen {
    * @param {Box} label
    * @param {Point} from
    * @param {Point} to
-   * @param {Point} aside How far the label stands from the arrow.
+   * @param {Point} side The direction in which the label stands off the arrow.
    */
-  arrow(label, from, to, aside = { x: 0, y: 0 }) {
+  arrow(label, from, to, side = { x: 0, y: 0 }) {
     const angle = Math.atan2(to.y - from.y, to.x - from.x);
     const [left, right] = [angle - 0.4, angle + 0.4].map(turned => ({ x: to.x - 9 * Math.cos(turned), y: to.y - 9 * Math.sin(turned) }));
-    this.line(label.ink, from, to);
+    const shaft = this.line(label.ink, from, to);
     this.line(`${label.ink} tip`, left, to, right);
-    const places = [0.35, 0.5, 0.67, 0.2, 0.8].map(part => between(from, to, part)).map(({ x, y }) => ({ x: x + aside.x, y: y + aside.y }));
-    if (label.text) this.write(label, ...places);
+    if (!label.text) return;
+    const parts = [0.35, 0.5, 0.67, 0.2, 0.8].concat(this.isFitting ? [0.42, 0.58, 0.28, 0.74, 0.12, 0.88] : []);
+    const group = this.label(label, ({ width, height }) => {
+      const clear = (Math.abs(side.x) * (width + 6) + Math.abs(side.y) * (height + 4)) / 2;
+      return parts.map(part => between(from, to, part)).map(({ x, y }) => ({ x: x + side.x * clear, y: y + side.y * clear }));
+    });
+    shaft.append(...group.querySelectorAll("title"));
   }
 
   /** @param {string} description */
   finish(description) {
-    const xs = this.#taken.flatMap(({ x, width }) => [x - width / 2 - 6, x + width / 2 + 6]);
-    const ys = this.#taken.flatMap(({ y, height }) => [y - height / 2 - 6, y + height / 2 + 6]);
+    const xs = this.#taken.flatMap(({ x, width }) => [x - width / 2 - BORDER, x + width / 2 + BORDER]);
+    const ys = this.#taken.flatMap(({ y, height }) => [y - height / 2 - BORDER, y + height / 2 + BORDER]);
     const [left, top] = [xs, ys].map(edges => edges.length > 0 ? Math.min(...edges) : 0);
     const width = Math.max(left, ...xs) - left;
     const height = Math.max(top, ...ys) - top;

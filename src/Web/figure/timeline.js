@@ -1,10 +1,12 @@
 // A figure of events and intervals on lanes.
-import { between, LINE, onPress, shape, sizeOf } from "./pen.js";
+import { between, onPress, overlap, shape } from "./pen.js";
+import { LINE, sizeOf, wrapped } from "./text.js";
 
 /** @typedef {import("./pen.js").Spot} Spot */
 
 const AXIS = 520;
-const MARGIN = 45;
+const MIN_AXIS = 160;
+const HOW_TO_CHOOSE = { text: "The orange events are concurrent with the blue one. Choose another by a click.", ink: "dim" };
 
 /**
  * @param {import("./pen.js").Pen} pen
@@ -15,20 +17,33 @@ export function drawTimeline(pen, { lanes = [], spots = [], cut = [], arrows }) 
   const times = spots.flatMap(spot => [spot.at, spot.until ?? spot.at]);
   const first = Math.min(...times);
   const span = Math.max(...times) - first || 1;
-  const pitch = events.length === 0 ? 44 : lanes.length > 3 ? 60 : 88;
+  const names = lanes.map(text => wrapped({ text, ink: "plain" }, pen.room / 5));
+  const sizes = names.map(name => sizeOf(name.text, 1));
+  const usualPitch = events.length === 0 ? 44 : lanes.length > 3 ? 60 : 88;
+  const pitch = Math.max(usualPitch * pen.stretch, ...sizes.map(size => size.height + 6));
+  const margin = Math.min(45, pen.room / 18);
+  const left = -margin - 8 - Math.max(0, ...sizes.map(size => size.width));
+  const axis = pen.isFitting ? Math.max(MIN_AXIS, pen.room + left - margin) : AXIS;
+  if (pen.isFitting) pen.bounds = { left, right: axis + margin };
   /** @param {number} time */
-  const xOf = time => (time - first) / span * AXIS;
+  const xOf = time => (time - first) / span * axis;
   /** @param {string} lane */
   const yOf = (lane = "") => lanes.indexOf(lane) * pitch;
   const points = new Map(events.map(spot => [spot.id, { x: xOf(spot.at), y: yOf(spot.lane) }]));
 
-  for (const lane of lanes) {
-    pen.line("lane", { x: -MARGIN, y: yOf(lane) }, { x: AXIS + MARGIN, y: yOf(lane) });
-    pen.write({ text: lane, ink: "plain" }, { x: -MARGIN - 8 - sizeOf(lane).width / 2, y: yOf(lane) });
+  for (const [i, lane] of lanes.entries()) {
+    pen.line("lane", { x: -margin, y: yOf(lane) }, { x: axis + margin, y: yOf(lane) });
+    pen.write(names[i], { x: -margin - 8 - sizeOf(names[i].text).width / 2, y: yOf(lane) });
   }
+  const bars = new Map(spots.filter(spot => spot.lane !== undefined && spot.until !== undefined).map(spot => {
+    const [from, to] = [spot.at, spot.until ?? spot.at].map(xOf);
+    return [spot, { x: (from + to) / 2, y: yOf(spot.lane), width: Math.max(3, to - from - 2), height: 22 }];
+  }));
+  if (pen.isFitting) for (const bar of bars.values()) pen.keepFree(bar);
   for (const spot of spots) {
-    if (spot.lane === undefined) drawInstant(pen, spot, xOf(spot.at), lanes.length * pitch - pitch / 2);
-    else if (spot.until !== undefined) drawInterval(pen, spot, xOf(spot.at), xOf(spot.until), yOf(spot.lane));
+    const bar = bars.get(spot);
+    if (bar) drawInterval(pen, spot, bar, [...bars.values()]);
+    else if (spot.lane === undefined) drawInstant(pen, spot, xOf(spot.at), lanes.length * pitch - pitch / 2);
   }
   for (const point of points.values()) pen.keepFree({ ...point, width: 8, height: 8 });
   const dots = events.map(spot => drawEvent(pen, spot, xOf(spot.at), yOf(spot.lane), spot.lane === lanes.at(-1)));
@@ -37,11 +52,11 @@ export function drawTimeline(pen, { lanes = [], spots = [], cut = [], arrows }) 
     const from = points.get(arrow.from);
     const to = points.get(arrow.to);
     if (from && to && from !== to) pen.arrow(arrow, from, between(to, from, 6 / Math.hypot(to.x - from.x, to.y - from.y)));
-    else if (from && lanes.includes(arrow.to)) pen.arrow(arrow, from, { x: AXIS + MARGIN, y: (from.y + 3 * yOf(arrow.to)) / 4 });
+    else if (from && lanes.includes(arrow.to)) pen.arrow(arrow, from, { x: axis + margin, y: (from.y + 3 * yOf(arrow.to)) / 4 });
   }
   if (events.some(spot => spot.concurrent)) {
-    const text = "The orange events are concurrent with the blue one. Choose another by a click.";
-    pen.write({ text, ink: "dim" }, { x: AXIS / 2, y: yOf(lanes.at(-1)) + 4 * LINE });
+    const hint = wrapped(HOW_TO_CHOOSE, pen.isFitting ? axis : Infinity);
+    pen.write(hint, { x: axis / 2, y: Math.max(yOf(lanes.at(-1)) + 3.5 * LINE, pen.bottom) + sizeOf(hint.text).height / 2 });
     letChoose(events, dots);
   }
 }
@@ -53,23 +68,25 @@ export function drawTimeline(pen, { lanes = [], spots = [], cut = [], arrows }) 
  * @param {number} bottom
  */
 function drawInstant(pen, spot, x, bottom) {
-  const { height } = sizeOf(spot.text, 2);
-  const label = pen.write(spot, { x, y: -26 - height / 2 }, { x, y: -26 - 1.5 * height });
+  const rows = pen.isFitting ? [0.5, 1.5, 2.5] : [0.5, 1.5];
+  const label = pen.label(spot, ({ height }) => rows.map(row => ({ x, y: -26 - row * (height + 4) })));
   label.append(pen.line("instant", { x, y: -24 }, { x, y: bottom }));
 }
 
 /**
  * @param {import("./pen.js").Pen} pen
  * @param {Spot} spot
- * @param {number} left
- * @param {number} right
- * @param {number} y
+ * @param {import("./pen.js").Area} bar
+ * @param {import("./pen.js").Area[]} bars
  */
-function drawInterval(pen, spot, left, right, y) {
-  const area = { x: (left + right) / 2, y, width: Math.max(3, right - left - 2), height: 22 };
-  const fits = sizeOf(spot.text).width < area.width;
-  pen.box(fits ? spot : { text: "", ink: spot.ink }, area);
-  if (!fits) pen.write(spot, { x: area.x, y: y - 21 }, { x: area.x, y: y + 21 });
+function drawInterval(pen, spot, bar, bars) {
+  const words = { ...bar, ...sizeOf(spot.text) };
+  const isCovered = pen.isFitting && bars.some(other => other !== bar && overlap(words, other));
+  const fits = words.width < bar.width && !isCovered;
+  const box = pen.box(fits ? spot : { text: "", ink: spot.ink }, bar);
+  if (fits) return;
+  const label = pen.label(spot, ({ height }) => [-1, 1].map(side => ({ x: bar.x, y: bar.y + side * (13 + height / 2) })));
+  box.append(...label.querySelectorAll("title"));
 }
 
 /**
@@ -80,8 +97,8 @@ function drawInterval(pen, spot, left, right, y) {
  * @param {boolean} isLowest Whether its lane is, so that no arrow runs below it.
  */
 function drawEvent(pen, spot, x, y, isLowest) {
-  const away = (sizeOf(spot.text).height / 2 + 8) * (isLowest ? 1 : -1);
-  const group = pen.write(spot, { x, y: y + away }, { x, y: y - away });
+  const sides = isLowest ? [1, -1] : [-1, 1];
+  const group = pen.label(spot, ({ height }) => sides.map(side => ({ x, y: y + side * (height / 2 + 8) })));
   group.append(shape("circle", { cx: x, cy: y, r: spot.text ? 5 : 3 }));
   return group;
 }
@@ -94,7 +111,7 @@ function drawCut(pen, points) {
   const line = points.map(({ x, y }) => ({ x: x - 9, y })).sort((one, other) => one.y - other.y);
   if (line.length === 0) return;
   pen.line("purple cut", ...line.flatMap(({ x, y }) => [{ x, y: y - 28 }, { x, y: y + 28 }]));
-  pen.write({ text: "the cut", ink: "purple" }, { x: line[0].x, y: line[0].y - 40 });
+  pen.label({ text: "the cut", ink: "purple" }, () => (pen.isFitting ? [40, 56] : [40]).map(rise => ({ ...line[0], y: line[0].y - rise })));
 }
 
 /**
