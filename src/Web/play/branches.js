@@ -19,7 +19,7 @@ async function comparisonOf(backend, one, other) {
   /** @type {{fork: string, sides: Side[], differences: string[][], moreDifferences: number}} */
   const { fork, sides, differences, moreDifferences } = await backend.ask({ do: "compare", one, other }, 30);
   const letters = [one, other].map(letterOf);
-  /** @param {string} tag @param {string[]} cells */
+  /** @param {"th" | "td"} tag @param {string[]} cells */
   const row = (tag, cells) => make("tr", {}, cells.map(cell => make(tag, {}, cell)));
   return [
     make("h3", {}, "What differs at their ends"),

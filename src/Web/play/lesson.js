@@ -54,6 +54,7 @@ export async function openLesson(room, typed, left) {
     " ", button("Start over", startOver));
   const kept = progressOf({ start, first });
   let lesson = kept?.lesson ?? first;
+  /** @type {Progress["answered"]} */
   let answered = kept?.answered ?? [start];
   let isStarting = true;
   const engine = new Engine(["whole", "exhibits", "commands"], () => [{ do: "use", holders: index.holders }, ...answered]);

@@ -94,7 +94,7 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
         await page.Shows(".lesson .transcript", "is on n1, n2");
         await page.Shows(".side:has([data-node=n1]) ~ .side [data-node=n3]");
         var (ring, panel) = (await page.Locator("actor-stage").BoundingBoxAsync(), await page.Locator(".lesson").BoundingBoxAsync());
-        Assert.True(ring!.X + ring.Width <= panel!.X && panel.Y + panel.Height <= 720);
+        Assert.True(panel!.X + panel.Width <= ring!.X && panel.Y + panel.Height <= 720);
 
         await Says(lab, "lesson next", "Step 2 of 4");
         await page.Shows(".lesson", "Choose availability");

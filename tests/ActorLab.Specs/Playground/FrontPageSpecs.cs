@@ -11,6 +11,9 @@ public sealed class FrontPageSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open();
+        await page.Shows(".example .actor");
+        await page.IsLegible();
+        await page.IsAccessible();
         await page.FillAsync(".gallery input[type=search]", "NAKAMOTO");
         await page.Shows(".gallery .topic[href='#chain']", "Bitcoin");
         Assert.False(await page.IsVisibleAsync(".gallery .topic[href='#raft']"));

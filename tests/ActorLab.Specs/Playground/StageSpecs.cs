@@ -1,15 +1,39 @@
 using ActorLab.Lab;
 using ActorLab.Specs.Live;
-using ActorLab.Specs.Pages;
-using Microsoft.Playwright;
 
 namespace ActorLab.Specs.Playground;
 
 [Trait("Tier", "CI")]
 public sealed class StageSpecs
 {
-    private static readonly string Legibility =
-        File.ReadAllText(Path.Combine(PageSpecs.Root, "tests", "ActorLab.Specs", "Playground", "legibility.js"));
+    private const string Idle = "run-player[aria-busy=false]";
+
+    [ProgramFact("chromium", "chromium")]
+    public async Task Two_runs_on_one_page_know_nothing_of_each_other()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#steer/paxos");
+        await page.HasOpened("paxos");
+        await page.EvaluateAsync("""
+            async () => {
+              const second = document.querySelector("main").appendChild(new (customElements.get("run-player"))());
+              second.id = "second";
+              second.reset();
+              await second.open({ saved: { setup: { name: "raft" }, branches: [["@400000"]] } });
+            }
+            """);
+
+        await page.Press("Kill the leader");
+        await page.Shows("#second .headline", "2 of 3 up");
+        await page.Locator("run-offers button").First.ClickAsync();
+
+        await page.Shows(".steered .clock", "step 1");
+        await page.Shows(".steered .headline", "3 of 3 up");
+        await page.Shows(".steered .done:empty");
+        await page.Shows("#second .done", "node kill");
+        await page.Shows("#second run-steps li:first-child", "crashes");
+        Assert.Empty(site.Errors);
+    }
 
     [ProgramFact("chromium", "chromium")]
     public async Task A_reader_partitions_nine_servers_inspects_one_and_jumps_back_to_the_election()
@@ -19,7 +43,8 @@ public sealed class StageSpecs
         await page.Shows(".headline", "leads, 9 of 9 up");
         await page.Type("partition isolate n9");
         await page.Shows(".divide + .side[data-nodes=n9] .log");
-        await RequireLegible(page);
+        await page.IsLegible();
+        await page.IsAccessible();
 
         await page.ClickAsync("[data-actor='n2/server']");
         await page.Shows(".menu", "/user/raft/server");
@@ -35,20 +60,34 @@ public sealed class StageSpecs
 
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
-    public async Task Every_algorithms_stage_is_legible_on_a_laptop_and_a_phone()
+    public async Task Every_algorithms_stage_and_figures_are_legible_on_a_laptop_and_a_phone()
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open();
         foreach (var name in Classics.All.SelectMany(algorithm => algorithm.Families.Take(1)).Select(family => family.Name))
         {
             await page.Visit(LinkTo($$"""{"name": "{{name}}"}"""));
-            await page.WaitForFunctionAsync("name => document.title.startsWith(`${name} `)", name);
+            await page.HasOpened(name);
             var length = await page.Locator(".track input").EvaluateAsync<int>("slider => Number(slider.max)");
             foreach (var moment in new[] { length / 5, length / 2, length })
             {
                 await page.FillAsync(".track input", $"{moment}");
-                await page.Shows("body:not(.busy)");
-                await RequireLegible(page);
+                await page.Shows(Idle);
+                await page.IsLegible();
+                await page.Press("Figure");
+                await page.Shows(Idle);
+                foreach (var tab in await page.Locator("figure-tabs nav button:visible").AllAsync())
+                {
+                    await tab.ClickAsync();
+                    await page.IsLegible();
+                }
+
+                if (moment == length)
+                {
+                    await page.IsAccessible();
+                }
+
+                await page.Press("Figure");
             }
         }
 
@@ -57,15 +96,4 @@ public sealed class StageSpecs
 
     private static string LinkTo(string setup) =>
         ServedSite.LinkTo($$"""{"saved": {"setup": {{setup}}, "branches": [["@400000"]]}, "hidesFigure": true}""");
-
-    private static async Task RequireLegible(IPage page)
-    {
-        foreach (var (width, height) in new[] { (390, 844), (1366, 768) })
-        {
-            await page.SetViewportSizeAsync(width, height);
-            await page.EvaluateAsync("async () => { for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame); }");
-            var faults = await page.Locator("actor-stage").EvaluateAsync<string[]>(Legibility);
-            Assert.True(faults.Length == 0, $"{await page.TitleAsync()} at {width}×{height}: {string.Join("; ", faults)}");
-        }
-    }
 }
