@@ -49,21 +49,26 @@ async function firstVisits() {
   report("downloaded until then", figures.bytes, "bytes");
 }
 
-/** From the click to the frame in the page, in a run of more than 2,000 steps. */
+/** From the click until the frame is laid out, in a run of more than 2,000 steps. */
 async function steps() {
   const page = await browser.newPage();
   const saved = { setup: { name: "raft", users: "busy" }, branches: [["@2500000"]] };
   await page.goto(`${address}#1/${deflateSync(JSON.stringify({ saved })).toString("base64url")}`);
   await shows(page, ".headline", "3 of 3 up");
   console.log(`a run of ${await page.getAttribute(".track input", "max")} steps`);
-  for (const button of ["step", "back"]) {
+  for (const button of ["Step", "Back"]) {
     const times = [];
     for (let click = 0; click < 100; click++) {
-      times.push(await page.evaluate(id => new Promise(resolve => {
+      times.push(await page.evaluate(label => new Promise(resolve => {
         const start = performance.now();
-        const shown = new MutationObserver(() => resolve(performance.now() - start));
-        shown.observe(document.getElementById("slider"), { attributes: true });
-        document.getElementById(id).click();
+        const shown = new MutationObserver(async () => {
+          shown.disconnect();
+          await Promise.resolve(); // The stage draws last.
+          document.body.getBoundingClientRect();
+          resolve(performance.now() - start);
+        });
+        shown.observe(document.querySelector(".track input"), { attributes: true });
+        [...document.querySelectorAll("button")].find(control => control.textContent === label).click();
       }), button));
     }
     report(button, times);

@@ -1,5 +1,6 @@
 // Writes the still pictures of the course: it opens each run of docs/figures/figures.json in the playground, and saves its figures.
 import { readFileSync, writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { address, launch, shows } from "./browser.mjs";
 
 const folder = new URL("../../figures/", import.meta.url);
@@ -9,11 +10,11 @@ const folder = new URL("../../figures/", import.meta.url);
  * @param {{says: string}[]} figures
  */
 async function stillOf(figures) {
-  const { drawFigure } = await import("./live/figure.js");
-  const { shape, sizeOf } = await import("./live/figure-pen.js");
-  const [colours, rules] = await Promise.all(["colours", "figure"].map(async name => (await fetch(`live/${name}.css`)).text()));
+  const { drawFigure } = await import("./sources/figure/figure.js");
+  const { shape, sizeOf } = await import("./sources/figure/pen.js");
+  const [colours, rules] = await Promise.all(["base/colours", "figure/figure"].map(async name => (await fetch(`sources/${name}.css`)).text()));
   const style = colours + rules.split("\n").filter(line => line.startsWith(".figure")).join("\n");
-  const pictures = figures.map(drawFigure);
+  const pictures = figures.map(figure => drawFigure(figure));
   const margin = 14;
   const width = Math.max(600, ...pictures.map(picture => Number(picture.getAttribute("width"))));
   const parts = [];
@@ -39,14 +40,19 @@ async function stillOf(figures) {
 const browser = await launch();
 const page = await browser.newPage();
 await page.goto(address);
+// The site has only a bundle, so a second page draws with the modules themselves.
+const easel = await browser.newPage();
+await easel.route("**/sources/**", route =>
+  route.fulfill({ path: fileURLToPath(new URL(`../../src/Web/${route.request().url().split("/sources/")[1]}`, folder)) }));
+await easel.goto(`${address}figures.json`);
 for (const [name, { shows: titles, valency }] of Object.entries(JSON.parse(readFileSync(new URL("figures.json", folder), "utf8")))) {
   await page.goto(`${address}#`);
   await page.waitForSelector(".gallery");
   await page.goto(`${address}#figure/${name}`);
-  await page.waitForSelector("[data-screen=run]", { timeout: 120_000 });
+  await page.waitForSelector("run-player.running", { timeout: 120_000 });
   await shows(page, "figure-tabs nav", valency ? "Lemma 2" : titles[0]);
-  const all = await page.evaluate(async () => (await import("./play/session.js")).session.frame.scenarios[0].figures);
-  const still = await page.evaluate(stillOf, titles.map(title => all.find(figure => figure.title === title)));
+  const all = await page.evaluate(() => document.querySelector("run-state").allFigures);
+  const still = await easel.evaluate(stillOf, titles.map(title => all.find(figure => figure.title === title)));
   writeFileSync(new URL(`${name}.svg`, folder), `${still}\n`);
   console.log(name);
 }

@@ -16,13 +16,13 @@ const frames = [];
 
 /** @param {number} delay */
 async function shoot(delay) {
-  await page.waitForFunction(() => !document.body.classList.contains("busy"));
+  await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
   frames.push({ pixels: PNG.sync.read(await page.screenshot()).data, delay });
 }
 
 /** @param {string} text What the newest step says when it stops. */
 async function stepUntil(text) {
-  for (let steps = 0; steps < 60 && !(await page.textContent("run-steps")).slice(0, 220).includes(text); steps++) {
+  for (let steps = 0; steps < 60 && !(await page.textContent("run-steps ol")).slice(0, 220).includes(text); steps++) {
     await page.keyboard.press("ArrowRight");
     await shoot(STEP_MS);
   }

@@ -35,6 +35,10 @@ export class RunState extends HTMLElement {
     });
   }
 
+  get allFigures() {
+    return [...this.#extraFigures, ...this.#backend.scenario?.figures ?? []];
+  }
+
   /** @param {boolean | undefined} isWanted Without a choice, the run decides. */
   want(isWanted) {
     this.#isWanted = isWanted;
@@ -57,7 +61,7 @@ export class RunState extends HTMLElement {
   #show() {
     const { frame, scenario } = this.#backend;
     const isShown = this.#isWanted ?? this.#isNeeded;
-    const figures = [...this.#extraFigures, ...scenario?.figures ?? []];
+    const figures = this.allFigures;
     this.hidden = !isShown || !frame || (figures.length === 0 && frame.nodes.length === 0);
     this.opener.ariaPressed = String(!this.hidden);
     this.#backend.wantFigures(isShown);

@@ -37,7 +37,10 @@ export class RunVerdict extends HTMLElement {
     super();
     this.#backend = backend;
     this.append(this.#details, this.#findings);
-    backend.frames.add(() => this.#show());
+    backend.frames.add(({ about }) => {
+      if (about) this.#details.open = false;
+      this.#show();
+    });
   }
 
   #show() {
