@@ -11,7 +11,8 @@ const folder = new URL("../../figures/", import.meta.url);
  */
 async function stillOf(figures) {
   const { drawFigure } = await import("./sources/figure/figure.js");
-  const { shape, sizeOf } = await import("./sources/figure/pen.js");
+  const { shape } = await import("./sources/figure/pen.js");
+  const { sizeOf } = await import("./sources/figure/text.js");
   const [colours, rules] = await Promise.all(["base/colours", "figure/figure"].map(async name => (await fetch(`sources/${name}.css`)).text()));
   const style = colours + rules.split("\n").filter(line => line.startsWith(".figure")).join("\n");
   const pictures = figures.map(figure => drawFigure(figure));

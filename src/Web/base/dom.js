@@ -55,9 +55,9 @@ export const onEvent = (element, type, handle) =>
 
 /** @type {(name: string, content: BlobPart) => void} */
 export function download(name, content) {
-  const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
-  make("a", { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+  const address = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
+  make("a", { href: address, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }
 
 export const calm = matchMedia("(prefers-reduced-motion: reduce)");
