@@ -28,7 +28,9 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
         routes.MapGet("/links", () => Json(node.ObservedLinks()));
         routes.MapPut("/faults", PutFaults);
         routes.MapGet("/faults", () => node.Started ? Json(node.Links.Status()) : NotStarted());
-        routes.MapGet("/live", new GlimpseApi(node, builder.Catalogue).Get);
+        var glimpses = new GlimpseApi(node, builder.Catalogue);
+        routes.MapGet("/live", glimpses.Get);
+        routes.MapGet("/live/actor", glimpses.GetActor);
         routes.MapGet("/trace", GetTrace);
         routes.MapGet("/log", (long after = 0) => Json(node.Log.Read(after)));
         routes.MapGet("/scenarios", () => Json(new ScenarioPlans(node.ScenariosVersion, [.. node.Scenarios.Select(scenario => scenario.Plan)])));

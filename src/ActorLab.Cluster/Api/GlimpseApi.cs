@@ -40,6 +40,29 @@ internal sealed class GlimpseApi(LabNode node, ScenarioCatalogue catalogue)
         await context.Response.WriteAsJsonAsync(glimpses, NodeJson.Options).ConfigureAwait(false);
     }
 
+    /// <summary><c>GET /live/actor?scenario=LABEL&amp;role=NAME</c>: one actor's state, never ahead of its disk.</summary>
+    public async Task GetActor(HttpContext context)
+    {
+        var query = context.Request.Query;
+        var running = node.Started ? node.Scenarios.FirstOrDefault(scenario => scenario.Plan.Label == query["scenario"]) : null;
+        var answer = running is not null && await DetailsOf(running, query["role"].ToString()).ConfigureAwait(false) is { } details
+            ? Results.Json(details, NodeJson.Options)
+            : ControlApi.Refusal(StatusCodes.Status404NotFound, "That actor is not running now, so its state is unknown.");
+        await answer.ExecuteAsync(context).ConfigureAwait(false);
+    }
+
+    private async Task<ActorDetails?> DetailsOf(HostedScenario running, string role)
+    {
+        if (catalogue.Find(running.Name) is { OwnActor: { } own, ReadRows: { } read } && own.Role == role)
+        {
+            return own.DetailsOf(node.System, await read(node, running).ConfigureAwait(false));
+        }
+
+        return running.Role(role) is { DurableState: { } state } hosted
+            ? ActorDetails.Of(running.Plan.Label, running.Scenario, hosted.Address, state)
+            : null;
+    }
+
     private async Task<Glimpse> Of(HostedScenario running, bool onlyChanges)
     {
         var entry = catalogue.Find(running.Name);
@@ -53,8 +76,9 @@ internal sealed class GlimpseApi(LabNode node, ScenarioCatalogue catalogue)
         var shown = _shown.GetOrCreateValue(running);
         var isSame = onlyChanges && shown.Value == rows;
         shown.Value = rows;
-        var actors = states.Select(one => Staging.ActorOf(
-            running.Scenario.Illustration, entry.Live, one.Role, one.State, TallyOf(running, entry.Live, one.Role, one.State))).ToArray();
+        ActorFrame[] actors = entry.OwnActor is { } own
+            ? [own.CardOf(rows)]
+            : [.. states.Select(one => CardOf(running, entry.Live, one.Role, one.State))];
         return new Glimpse(
             running.Plan.Label,
             Short(CaptionOf(running.Roles, states.Select(one => entry.Live.Caption(one.State)))),
@@ -68,6 +92,12 @@ internal sealed class GlimpseApi(LabNode node, ScenarioCatalogue catalogue)
             Tallies = [.. actors.Select(actor => actor.Tally).OfType<LiveTally>().Take(MaxTallies)],
             IsTraitor = states.Exists(one => entry.Live.IsTraitor(one.State)),
         };
+    }
+
+    private ActorFrame CardOf(HostedScenario running, LiveForm form, string role, object state)
+    {
+        var actor = Staging.ActorOf(running.Scenario.Illustration, form, role, state, TallyOf(running, form, role, state));
+        return running.Role(role)!.LastExchange?.ShownOn(actor, form) ?? actor;
     }
 
     private LiveTally? TallyOf(HostedScenario running, LiveForm form, string role, object state) => form.Collects is { } collects

@@ -7,6 +7,7 @@ public sealed class HostedRole(Address address, Func<object, object, string?>? b
     private readonly TaskCompletionSource _settled = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile Phase _phase = new(0, false, null, false);
     private volatile object? _durableState;
+    private volatile Exchange? _lastExchange;
     private long _commits;
     private long _turns;
 
@@ -54,6 +55,11 @@ public sealed class HostedRole(Address address, Func<object, object, string?>? b
 
     internal Gathering Gathering { get; } = new();
 
+    /// <summary>Null unless the role has been asked something since its boot.</summary>
+    internal Exchange? LastExchange => _lastExchange;
+
+    internal void Reports(HistoryEvent reported) => _lastExchange = Exchange.After(_lastExchange, reported);
+
     internal void Shows(object state)
     {
         if (becomes is not null && _durableState is { } before && becomes(ReliableLinks.RoleState(before), ReliableLinks.RoleState(state)) is { } what)
@@ -73,6 +79,7 @@ public sealed class HostedRole(Address address, Func<object, object, string?>? b
     internal void IsDown()
     {
         _durableState = null;
+        _lastExchange = null;
         _phase = _phase with { Running = false };
     }
 

@@ -30,6 +30,9 @@ public record ScenarioEntry : ClusterForm
     /// <summary>Replaces <see cref="LiveForm.Rows"/> for a scenario whose state is not in roles.</summary>
     public Func<LabNode, HostedScenario, Task<Seq<StateRow>>>? ReadRows { get; init; }
 
+    /// <summary>The actor whose state those rows show.</summary>
+    internal OwnActor? OwnActor { get; init; }
+
     /// <summary>Adds the scenario's own HTTP routes to the control port, behind its token check.</summary>
     public Action<IEndpointRouteBuilder, LabNode>? MapRoutes { get; init; }
 

@@ -282,6 +282,7 @@ internal sealed partial class RoleEngine
                     break;
                 case Effect.Report report:
                     _setup.Trace.Record(turn.At, TraceKind.Report, _setup.Self, report.Event, cause: index, clock: turn.Clock);
+                    _setup.Hosted.Reports(report.Event);
                     if (report.Event is HistoryEvent.Completed completed)
                     {
                         _setup.Door.Complete(completed);

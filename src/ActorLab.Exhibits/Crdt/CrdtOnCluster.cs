@@ -28,6 +28,7 @@ internal static class CrdtOnCluster
         Started = system => CrdtReplicator.Of(system).Start(),
         Stopped = (system, limit) => CrdtReplicator.Of(system).Stop(limit),
         ReadRows = CrdtLive.Rows,
+        OwnActor = new OwnActor("replicator", "Replicator", system => CrdtReplicator.Of(system).Running),
         MapRoutes = CrdtApi.Map,
         Commands = CrdtCommands.Commands,
     };

@@ -3,7 +3,8 @@ using ActorLab.Console;
 namespace ActorLab.Lab;
 
 /// <summary>A lab whose nodes run this program, with scenarios of roles.</summary>
-internal sealed class RoleLab(LabParts parts) : AkkaLab(parts, live => new RoleFrame(parts.Board, parts.Time, live))
+internal sealed class RoleLab(LabParts parts)
+    : AkkaLab(parts, live => new RoleFrame(parts.Board, parts.Time, new LiveActors(parts.Board, parts.Survey, parts.Nodes), live))
 {
     private const string LinkSummary =
         "Faults for messages between roles on different nodes. Local messages and Akka's own are never affected.";

@@ -41,6 +41,9 @@ internal sealed class AppFrame(Supervisor supervisor, NodeSurvey survey, NodeCli
     public override Frame Complete(Frame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
         frame with { Scenarios = [Next(frame.Now, news)], IsApplication = true };
 
+    public override Task<ActorDetails> Inspect(string? scenario, string actor, CancellationToken stopped) =>
+        throw new CommandFailed("The lab cannot read the state of an application's actors.");
+
     public override Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped) =>
         throw new CommandFailed("An application has no diagram.");
 

@@ -24,18 +24,21 @@ internal sealed class FrameMaker(IReadOnlyList<NodeWatch> nodes, FaultPlans plan
         var now = TraceRing.Now;
         var faults = plans.Current;
         var flaps = plans.Flapping is not null;
+        var struck = live.FaultsSoFar;
+        var oldest = now - OperationLog.WindowMicros;
         var frame = new Frame(
             now, [.. nodes.Select(node => node.Frame)], [.. faults.Cuts.Select(cut => cut.ToString())],
             [.. faults.Links.Select(rule => new RuleFrame(rule.Id, rule.ToString()))])
         {
             Millis = now - _last > OperationLog.UnwatchedMicros ? 0 : (now - _last) / 1000,
             Flaps = flaps,
-            Bands = [.. FaultDiary.Bands(live.FaultsSoFar, now - OperationLog.WindowMicros).TakeLast(MaxBands)],
+            Bands = [.. FaultDiary.Bands(struck, oldest).TakeLast(MaxBands)],
         };
         var outputs = new List<JsonObject>();
         var figures = new OutputWriter(output => outputs.Add(OutputJson.Write(output)));
         live.Experiment?.Invoke(figures);
-        frame = live.Source.Complete(frame, nodes, figures) with { Experiment = [.. outputs] };
+        frame = live.Source.Complete(frame, nodes, figures);
+        frame = frame with { Experiment = [.. outputs], Events = [.. live.Events.Since(oldest, struck)] };
         _last = now;
         return (frame, changed > 0 || flaps || live.Source.IsBusy);
     }

@@ -30,4 +30,9 @@ internal abstract class FrameSource
     /// <summary>The diagram of a scenario's last messages, or of those that broke a property.</summary>
     /// <exception cref="Console.CommandFailed">There is nothing to draw.</exception>
     public abstract Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped);
+
+    /// <summary>The present state of an actor such as <c>n1/server</c>. Its scenario may be left out if no other has that actor.</summary>
+    /// <exception cref="Console.BadInput">There is no such actor.</exception>
+    /// <exception cref="Console.CommandFailed">Its state cannot be read.</exception>
+    public abstract Task<ActorDetails> Inspect(string? scenario, string actor, CancellationToken stopped);
 }

@@ -46,6 +46,8 @@ internal sealed class LiveLab : IAsyncDisposable
 
     public OperationLog Operations { get; } = new();
 
+    public LiveEvents Events { get; } = new();
+
     /// <summary>Writes the figures so far of the experiment that this lab belongs to; null for other labs. Called for every frame.</summary>
     public Action<OutputWriter>? Experiment { get; set; }
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorLab.Console;
+using ActorLab.Core;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -14,6 +15,9 @@ internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, Cancellation
 
     private readonly SemaphoreSlim _drawing = new(1);
 
+    /// <summary>A large state takes long to put into words, and a whole class may click at once.</summary>
+    private readonly SemaphoreSlim _inspecting = new(1);
+
     public void Map(IEndpointRouteBuilder routes, ConsoleHost console)
     {
         routes.MapGet(PageAccess.Root + "/{file?}", LiveFiles.Send);
@@ -21,6 +25,7 @@ internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, Cancellation
         routes.MapGet(PageAccess.Api + "/offers", Offers);
         routes.MapGet(PageAccess.Api + "/frames", Frames);
         routes.MapGet(PageAccess.Api + "/diagram", Diagram);
+        routes.MapGet(PageAccess.Api + "/actor", Actor);
         routes.MapGroup(PageAccess.Api).AddEndpointFilter(async (call, next) =>
         {
             var result = await next(call).ConfigureAwait(false);
@@ -87,6 +92,29 @@ internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, Cancellation
         {
             live.Stream.Leave(frames);
         }
+    }
+
+    private async Task Actor(HttpContext context)
+    {
+        await _inspecting.WaitAsync(context.RequestAborted).ConfigureAwait(false);
+        ActorDetails details;
+        try
+        {
+            var query = context.Request.Query;
+            details = await live.Source.Inspect(query["scenario"], query["actor"].ToString(), context.RequestAborted).ConfigureAwait(false);
+        }
+        catch (Exception e) when (e is BadInput or CommandFailed)
+        {
+            await LabSecurity.RefuseWith(context, StatusCodes.Status404NotFound, e.Message).ConfigureAwait(false);
+            return;
+        }
+        finally
+        {
+            _inspecting.Release();
+        }
+
+        context.Response.Headers.CacheControl = "no-store";
+        await Results.Text(FrameJson.Of(details), "application/json").ExecuteAsync(context).ConfigureAwait(false);
     }
 
     private async Task Diagram(HttpContext context)

@@ -1,4 +1,5 @@
 using ActorLab.Cluster;
+using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Programs;
 
@@ -28,6 +29,9 @@ internal sealed class ProgramFrame(Supervisor supervisor, LabTime time, LiveLab 
 
     public override Frame Complete(Frame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
         frame with { Scenarios = [Next(frame.Now)], IsProgram = true };
+
+    public override Task<ActorDetails> Inspect(string? scenario, string actor, CancellationToken stopped) =>
+        throw new CommandFailed("A program has no actors whose state the lab can read.");
 
     public override Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped) =>
         Task.FromResult(ProgramPicture.Recent(bin.Cluster.Router.Journal, $"The last messages of {plan.Name}", FaultsFrom));

@@ -7,7 +7,7 @@ using ActorLab.Core.Figures;
 namespace ActorLab.Lab;
 
 /// <summary>What the live page shows of roles: each scenario's state on each node, its messages, and its verdicts.</summary>
-internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveLab live) : FrameSource
+internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveActors actors, LiveLab live) : FrameSource
 {
     private readonly ConditionalWeakTable<ScenarioPlan, Scenario> _scenarios = [];
     private readonly ConditionalWeakTable<ScenarioPlan, Cached<ScenarioTraits>> _traits = [];
@@ -16,6 +16,9 @@ internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveLab live)
 
     public override Frame Complete(Frame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
         frame with { Scenarios = [.. board.Current.Scenarios.Select(plan => Of(plan, nodes, frame))] };
+
+    public override Task<ActorDetails> Inspect(string? scenario, string actor, CancellationToken stopped) =>
+        actors.Inspect(scenario, actor, stopped);
 
     public override Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped) =>
         live.Pictures.Of(plan, property, stopped);
@@ -43,6 +46,10 @@ internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveLab live)
                 IsTraitor = seen.IsTraitor,
             });
             live.Operations.Add(plan.Name, node.Node, activity, now);
+            foreach (var highlight in activity.Highlights)
+            {
+                live.Events.Add(now, plan.Name, node.Node, highlight);
+            }
         }
 
         var gap = nodes.Select(node => node.Of(plan)?.Gap).FirstOrDefault(reason => reason is not null);

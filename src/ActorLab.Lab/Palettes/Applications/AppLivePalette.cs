@@ -12,6 +12,7 @@ internal sealed class AppLivePalette(AgentReports reports, LiveLab live) : LiveP
         Link,
         Close,
         Plan,
+        Actor,
         new Command("verdict", "Judges the application so far. Fails if an entity or singleton has lived on two nodes.")
         {
             Example = "live verdict",

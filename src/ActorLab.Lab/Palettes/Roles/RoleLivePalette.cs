@@ -26,6 +26,7 @@ internal sealed class RoleLivePalette(LiveLab live, NodeSurvey survey, ScenarioB
             Handler = Handlers.OrFailed((c, stopped) => mutants.Break(c.Text("mutant"), c, stopped)),
         },
         Plan,
+        Actor,
     ]);
 
     private ScenarioPlan PlanOf(string name) => board.PlanOf(board.Runs(name) ? name : Aliases.Scenario(name));
