@@ -77,4 +77,17 @@ public sealed class FrameTests
         Assert.Contains(server.List("disk"), field => field!.Text("name") == "CurrentTerm");
         Assert.Contains(server.List("memory"), field => field!.Text("name") == "CommitIndex");
     }
+
+    [Fact]
+    public void A_long_list_does_not_hide_the_fields_after_it()
+    {
+        var scenario = Page.Algorithms.Family("raft").With();
+
+        var details = ActorDetails.Of("raft", scenario, scenario.Placements[0].Address, new Ledger([.. Enumerable.Range(0, 1000)], 7));
+
+        Assert.Equal("1000 items; the last 12 follow", details.Memory[0].Text);
+        Assert.Equal(["999", "7"], details.Memory[^2..].Select(field => field.Text));
+    }
+
+    private sealed record Ledger(Seq<int> Entries, int Total);
 }

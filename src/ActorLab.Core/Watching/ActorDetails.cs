@@ -11,6 +11,7 @@ namespace ActorLab.Core;
 internal sealed record ActorDetails(string Path, string Type, FieldFrame[] Disk, FieldFrame[] Memory, string? Source = null)
 {
     private const int MaxFields = 60;
+    private const int MaxItems = 12;
     private const int MaxValue = 300;
     private const string DiskPrefix = "Disk.";
 
@@ -24,7 +25,7 @@ internal sealed record ActorDetails(string Path, string Type, FieldFrame[] Disk,
         var memory = new List<FieldFrame>();
         foreach (var (path, _, text) in Canonical.ChangesWithoutBefore(null, TurncoatState.Unmask(ReliableLinks.RoleState(state))))
         {
-            if (path.Split('.', '[')[0] != "Disk")
+            if (path.Split('.', '[', '{')[0] != "Disk")
             {
                 memory.Add(FieldOf(path, text));
             }
@@ -41,6 +42,20 @@ internal sealed record ActorDetails(string Path, string Type, FieldFrame[] Disk,
     public static FieldFrame FieldOf(string name, string text) =>
         new(SafeText.Shorten(name, MaxValue), SafeText.Shorten(text, MaxValue), FigureJson.NameOf(Ink.Plain));
 
-    private static FieldFrame[] Bounded(List<FieldFrame> fields) =>
-        fields.Count <= MaxFields ? [.. fields] : [.. fields.Take(MaxFields), FieldOf("", $"and {fields.Count - MaxFields} more")];
+    /// <summary>A long log or a large store shows its last items only, so that it does not hide the fields after it.</summary>
+    private static FieldFrame[] Bounded(List<FieldFrame> fields)
+    {
+        var shown = new List<FieldFrame>();
+        foreach (var items in fields.GroupBy(field => field.Name.Split('[', '{')[0]))
+        {
+            if (items.Count() > MaxItems)
+            {
+                shown.Add(FieldOf(items.Key, $"{items.Count()} items; the last {MaxItems} follow"));
+            }
+
+            shown.AddRange(items.TakeLast(MaxItems));
+        }
+
+        return shown.Count <= MaxFields ? [.. shown] : [.. shown.Take(MaxFields), FieldOf("", $"and {shown.Count - MaxFields} more")];
+    }
 }
