@@ -14,20 +14,18 @@ internal static class RoleSources
 
     private static string? Find(Type role)
     {
-        if (role.DeclaringType is { } outer)
-        {
-            return Find(outer);
-        }
-
         var name = MessageNames.NameOf(role);
         var folder = $"source/{role.Assembly.GetName().Name}/";
-        var declaration = new Regex($@"^[a-z ]*(class|record) {Regex.Escape(name)}\b", RegexOptions.Multiline);
         return typeof(RoleSources).Assembly.GetManifestResourceNames()
             .Where(file => file.StartsWith(folder, StringComparison.Ordinal))
             .OrderBy(file => file.Split('/', '\\')[^1] != $"{name}.cs")
             .Select(Read)
-            .FirstOrDefault(text => text.Contains($"namespace {role.Namespace};", StringComparison.Ordinal) && declaration.IsMatch(text));
+            .FirstOrDefault(text => text.Contains($"namespace {role.Namespace};", StringComparison.Ordinal) && Declares(text, role));
     }
+
+    private static bool Declares(string text, Type type) =>
+        Regex.IsMatch(text, $@"^[a-z ]*(class|record) {Regex.Escape(MessageNames.NameOf(type))}\b", RegexOptions.Multiline)
+        && (type.DeclaringType is not { } outer || Declares(text, outer));
 
     private static string Read(string file)
     {
