@@ -1,4 +1,5 @@
 using ActorLab.Cluster;
+using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
@@ -29,6 +30,13 @@ internal sealed class LivePictures(NodeSurvey survey, NodeClient client, FaultDi
 
         return LivePicture.Of(watch!, turns, broken, diary.All());
     }
+
+    /// <summary>The turns up to a time, in microseconds since the Unix epoch.</summary>
+    /// <exception cref="CommandFailed">None is known.</exception>
+    public Picture UpTo(ScenarioPlan plan, long at) =>
+        judge.Find(plan) is { HasGap: false } watch && watch.Recent.All().Where(turn => turn.At <= at).ToList() is [_, ..] turns
+            ? LivePicture.Of(watch, turns, null, [.. diary.All().Where(fault => fault.At <= at)])
+            : throw new CommandFailed("The lab has no turns from that time. Diagram shows those that it has.");
 
     /// <summary>Without a whole feed there are no states, but each node still has its own trace.</summary>
     private async Task<Picture> OfTraces(string scenario, CancellationToken stopped)

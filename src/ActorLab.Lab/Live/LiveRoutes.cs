@@ -124,7 +124,9 @@ internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, Cancellation
         try
         {
             var plan = board.PlanOf(context.Request.Query["scenario"].ToString());
-            var picture = await live.Source.Draw(plan, context.Request.Query["property"], context.RequestAborted).ConfigureAwait(false);
+            var picture = long.TryParse(context.Request.Query["at"], out var at)
+                ? live.Pictures.UpTo(plan, at)
+                : await live.Source.Draw(plan, context.Request.Query["property"], context.RequestAborted).ConfigureAwait(false);
             data = DiagramData.Of(new Drawing(picture));
         }
         catch (Exception e) when (e is BadInput or CommandFailed)

@@ -34,7 +34,7 @@ export class LabTime extends HTMLElement {
     this.className = "head";
     this.append(this.#controls, this.#events, this.#clock);
     lab.frames.add(frame => this.#show(frame));
-    onEvent(this.#events, "jump", at => openDiagram(lab, lab.scenario?.stage ? { at } : {}));
+    onEvent(this.#events, "jump", ({ at, kind }) => openDiagram(lab, lab.scenario?.stage ? { at, isFault: kind === "fault" } : {}));
   }
 
   /** @type {(command: string, values?: import("../run/commands.js").Values) => void} */

@@ -13,7 +13,7 @@ const MAX_LISTED = 6;
 const section = (title, fields) => [
   make("h3", {}, title),
   fields.length === 0 && make("p", { class: "hint" }, "Nothing."),
-  fields.map(({ name, text }) => make("p", {}, make("code", {}, `${name} = ${text}`))),
+  fields.map(({ name, text }) => make("p", {}, make("code", {}, name && `${name} = `, text))),
 ];
 
 /**

@@ -8,7 +8,8 @@ const PLACE_FOR_DATA = '<script type="application/json" id="data">';
 
 /**
  * @param {import("./backend.js").Backend} backend
- * @param {{property?: string, at?: number}} upTo The violation of a property, a time, or else now.
+ * @param {{property?: string, at?: number, isFault?: boolean}} upTo The violation of a property, the time of an event, or else now.
+ *   It opens on its last highlight, unless that event is a fault.
  */
 export async function openDiagram(backend, upTo = {}) {
   const title = make("h2", {}, "Drawing…");
@@ -23,7 +24,7 @@ export async function openDiagram(backend, upTo = {}) {
       page => download("diagram.html", page.replace(PLACE_FOR_DATA, () => PLACE_FOR_DATA + data)), error => put(title, messageOf(error)));
     put(title, backend.isLive ? "You are looking at the past. The cluster keeps running." : "The run so far");
     title.after(button("Save as page", savePage), button("Save as image", async () => download("diagram.png", await diagram.toImage())));
-    if (upTo.at || (!upTo.property && diagram.chosen < 0)) diagram.choose(diagram.count - 1, true);
+    if (upTo.isFault || (!upTo.property && diagram.chosen < 0)) diagram.choose(diagram.count - 1, true);
     diagram.focus();
   } catch (error) {
     put(title, messageOf(error));

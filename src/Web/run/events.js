@@ -60,7 +60,7 @@ export class RunEvents extends HTMLElement {
 
   /** @param {EventFrame} event */
   #add({ at, kind, text }) {
-    const mark = this.appendChild(button(text, () => this.dispatchEvent(new CustomEvent("jump", { detail: at })), { class: kind }));
+    const mark = this.appendChild(button(text, () => this.dispatchEvent(new CustomEvent("jump", { detail: { at, kind } })), { class: kind }));
     return { mark, width: mark.offsetWidth };
   }
 }

@@ -26,7 +26,7 @@ export class RunTransport extends HTMLElement {
     this.append(this.#play, steps, speed, make("div", { class: "track" }, this.#slider, this.#events), this.#clock);
     backend.frames.add(frame => this.#show(frame));
     backend.ticks.add(() => say(this.#play, backend.playback.isPlaying ? "Pause" : "Play"));
-    onEvent(this.#events, "jump", at => {
+    onEvent(this.#events, "jump", ({ at }) => {
       this.#slider.valueAsNumber = at;
       this.#slide();
     });

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using ActorLab.Console;
+using ActorLab.Specs.Playground;
 using ActorLab.Specs.Processes;
 using Microsoft.Playwright;
 
@@ -28,7 +29,11 @@ public sealed class LivePageSpecs
         await page.Shows(".side[data-nodes='n4,n5'] .node[data-node=n4]", "candidate");
         await page.Put("n4", "colour", "red", "1s", "no effect");
         await page.Shows(".operations li:has-text('refused')", "put colour red");
+        await page.Press("partition");
+        await page.Shows("space-time-diagram .chosen-event");
+        await page.Keyboard.PressAsync("Escape");
         await page.PressAsync(".node[data-node=n1]", "Enter");
+        await page.Shows(".menu", "CurrentTerm = ");
         await page.Locator("text=Heal → n4").PressAsync("Enter");
         await page.Shows(".done li:first-child", "11 of 20");
         await page.Press("Heal all links");
@@ -58,6 +63,8 @@ public sealed class LivePageSpecs
         await RunScript(lab, script);
         Assert.Equal(Markup, (await lab.Pbm("raft get colour --timeout 60s")).Output.Trim());
         await page.Shows("run-verdict.holds", "6 properties hold");
+        await page.IsLegible();
+        await page.IsAccessible();
         Assert.Empty(browser.Errors);
     }
 
