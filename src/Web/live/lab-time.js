@@ -32,7 +32,7 @@ export class LabTime extends HTMLElement {
     super();
     this.#lab = lab;
     this.className = "head";
-    this.append(this.#controls, this.#events, this.#clock);
+    this.append(this.#controls, this.#clock, this.#events);
     lab.frames.add(frame => this.#show(frame));
     onEvent(this.#events, "jump", ({ at, kind }) => openDiagram(lab, lab.scenario?.stage ? { at, isFault: kind === "fault" } : {}));
   }

@@ -54,7 +54,7 @@ export class LabUsers extends HTMLElement {
     update(this.#operations, operations, () => operations.map(({ at, node, command, outcome, answer, millis }) => {
       const [tone, word] = OUTCOMES[outcome];
       return make("li", { title: clock(at) }, make("span", { class: tone }, word), " ", make("b", {}, node), ` ${command}`,
-        make("span", { class: "dim" }, answer && ` → ${answer}`, millis > 0 && `, ${number(millis)} ms`));
+        make("span", { class: "dim" }, answer && ` → ${answer}`, millis > 0 && ` (${number(millis)} ms)`));
     }));
   }
 
