@@ -33,6 +33,25 @@ public sealed class StageTests
         Assert.InRange(voters.Count(), 2, 3);
     }
 
+    [Theory]
+    [InlineData("raft", "a majority voted for n1", 2, "term 1; voted n1")]
+    [InlineData("multi-paxos", "a majority promised", 2, @"promised 1\.n")]
+    [InlineData("multi-paxos", "a majority accepted slot", 2, "votes [1-9]")]
+    [InlineData("quorum", "last write quorum", 2, @"1\.n1")]
+    [InlineData("quorum", "last read quorum", 2, "")]
+    [InlineData("maekawa", "locked for", 1, "")]
+    [InlineData("pbft", "3 of 4 prepared #1", 3, "view 0")]
+    public void A_quorum_is_outlined_around_its_members(string name, string label, int size, string card)
+    {
+        var page = Page.Watch(name).Until(shown => GroupsOf(shown).Any(HasLabel));
+
+        var members = GroupsOf(page).First(HasLabel)!["members"].Texts("members");
+        Assert.Equal(size, members.Count);
+        Assert.All(members, member => Assert.Matches(card, CardsOf(page)[member]));
+
+        bool HasLabel(JsonNode? group) => group!.Text("label").StartsWith(label, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void An_event_names_its_moment_and_stays_when_the_reader_goes_back()
     {

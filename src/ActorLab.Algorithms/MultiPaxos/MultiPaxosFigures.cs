@@ -17,6 +17,7 @@ internal static class MultiPaxosFigures
         Card = CardOf,
         Layout = StageLayout.Columns,
         Roles = ["client", "leader", "acceptor", "learner"],
+        Groups = Majority,
         Figures = run => [Slots(run)],
         Label = message => message switch
         {
@@ -30,6 +31,25 @@ internal static class MultiPaxosFigures
         },
         IsPlumbing = message => message is Heartbeat or Renew or Renewed or HowFar or Learned,
     };
+
+    /// <summary>A majority that has promised a new ballot, or else one whose last vote is the same.</summary>
+    private static IEnumerable<ActorGroup> Majority(RunSoFar run)
+    {
+        var acceptors = run.All<AcceptorState>();
+        var majority = Quorums.Majority(acceptors.Count);
+        var voters = acceptors.GroupBy(acceptor => acceptor.State.Disk.Votes.LastOrDefault(), acceptor => acceptor.Node)
+            .FirstOrDefault(same => same.Count() >= majority);
+        var bound = acceptors.GroupBy(acceptor => acceptor.State.Disk.Promised, acceptor => acceptor.Node)
+            .FirstOrDefault(same => same.Count() >= majority);
+        if (bound?.Key is { } ballot && ballot != voters?.Key?.Number)
+        {
+            yield return new(new($"a majority promised {ballot}", Ink.Blue), "acceptor", [.. bound]);
+        }
+        else if (voters?.Key is { } vote)
+        {
+            yield return new(new($"a majority accepted slot {vote.Slot}", Box.InkOf(vote.Number.Round)), "acceptor", [.. voters]);
+        }
+    }
 
     private static Grid Slots(RunSoFar run)
     {

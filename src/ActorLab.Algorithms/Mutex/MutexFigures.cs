@@ -18,9 +18,19 @@ internal static class MutexFigures
                 Status = disk.Phase == Phase.Inside ? new("inside", Ink.Purple) : null,
             }
             : null,
+        Groups = MaekawaLocks,
         Figures = run => [Waits(run), Clocks(run)],
         Label = message => message is MutexMessage && !IsOfCounter(message) ? $"{message}" : null,
     };
+
+    /// <summary>In Maekawa's algorithm, the nodes that have lent their lock to the same requester.</summary>
+    private static IEnumerable<ActorGroup> MaekawaLocks(RunSoFar run) =>
+        from member in run.All<MutexState>()
+        let holder = (member.State.Disk.Requests as MaekawaDatabase)?.LockedFor?.Node
+        where holder is not null
+        group member.Node by holder into members
+        orderby members.Count() descending
+        select new ActorGroup(new($"locked for {members.Key}", Ink.Blue), MutexProcess.RoleName, [.. members]);
 
     private static bool IsOfCounter(object message) => message is Read or Value or Write or Written or Work or Worked;
 

@@ -13,6 +13,7 @@ internal static class PbftFigures
         Facts = FactsOf,
         Card = CardOf,
         Layout = StageLayout.Columns,
+        Groups = run => PreparedQuorum(run, group),
         Figures = run => Draw(run, group),
         Label = message => message switch
         {
@@ -25,10 +26,26 @@ internal static class PbftFigures
         IsPlumbing = message => message is Status,
     };
 
+    /// <summary>The replicas that prepared the same batch in the same view for the newest number, if they are a quorum.</summary>
+    private static IEnumerable<ActorGroup> PreparedQuorum(RunSoFar run, PbftGroup group)
+    {
+        var replicas = run.All<ReplicaState>();
+        var number = NewestNumber(run);
+        var proposals = replicas.Select(replica => (replica.Node, Proposal: replica.State.SlotAt(number).Prepared?.PrePrepare));
+        return proposals.Where(replica => replica.Proposal is not null)
+            .GroupBy(replica => $"{replica.Proposal!.View} {replica.Proposal.Digest}", replica => replica.Node)
+            .Where(same => same.Count() >= group.Quorum)
+            .Select(same => new ActorGroup(
+                new($"{same.Count()} of {replicas.Count} prepared #{number}", Ink.Purple), PbftGroup.ReplicaRole, [.. same]));
+    }
+
+    private static long NewestNumber(RunSoFar run) =>
+        run.All<ReplicaState>().Select(replica => replica.State.Disk.Log.Keys.LastOrDefault()).Append(1).Max();
+
     private static IEnumerable<Figure> Draw(RunSoFar run, PbftGroup group)
     {
         var replicas = run.All<ReplicaState>();
-        var number = replicas.Select(one => one.State.Disk.Log.Keys.LastOrDefault()).Append(1).Max();
+        var number = NewestNumber(run);
         var rows = replicas.Select(one => RowOf(run, one.Node, one.State, number, group));
         yield return new Grid(
             "Quorums", $"Sequence number {number}. A replica is prepared once {group.Quorum} agree on its batch, counting the primary, "

@@ -11,6 +11,7 @@ internal static class QuorumFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Groups = LastQuorums,
         Figures = Draw,
         Label = message => message switch
         {
@@ -23,15 +24,36 @@ internal static class QuorumFigures
         },
     };
 
+    /// <summary>The replicas that answered the last operation and, if that was a read, the last write of its key.</summary>
+    private static IEnumerable<ActorGroup> LastQuorums(RunSoFar run)
+    {
+        var answers = Answers(run);
+        var replies = answers.Where(answer => answer.Key == answers[^1].Key).Select(answer => answer.Reply).ToList();
+        if (replies.FindLast(reply => reply.IsWrite) is { } write)
+        {
+            yield return new(new("last write quorum", Ink.Blue), Replica.RoleName, [.. write.Quorum]);
+        }
+
+        if (replies is [.., { IsWrite: false } read])
+        {
+            yield return new(new("last read quorum", Ink.Purple), Replica.RoleName, [.. read.Quorum]);
+        }
+    }
+
+    private static List<(string Key, QuorumReply Reply, RequestId Id, int Place)> Answers(RunSoFar run) =>
+    [
+        .. from place in Enumerable.Range(0, run.Turns.Count)
+           let turn = run.Turns[place]
+           from report in turn.Effects.OfType<Effect.Report>()
+           let reply = (report.Event as HistoryEvent.Completed)?.Reply as QuorumReply
+           let request = (turn.Before as CoordinatorState)?.Open.Find(report.Event.Operation)
+           where reply is not null && request is not null
+           select (request.Command.Key, reply, request.Id, place),
+    ];
+
     private static IEnumerable<Figure> Draw(RunSoFar run)
     {
-        var answers = (from place in Enumerable.Range(0, run.Turns.Count)
-                       let turn = run.Turns[place]
-                       from report in turn.Effects.OfType<Effect.Report>()
-                       let reply = (report.Event as HistoryEvent.Completed)?.Reply as QuorumReply
-                       let request = (turn.Before as CoordinatorState)?.Open.Find(report.Event.Operation)
-                       where reply is not null && request is not null
-                       select (request.Command.Key, Reply: reply, request.Id, Place: place)).ToList();
+        var answers = Answers(run);
         if (answers is not [.., var (key, last, id, end)])
         {
             return [new Grid("Quorums", "No read or write has been answered yet.", [])];

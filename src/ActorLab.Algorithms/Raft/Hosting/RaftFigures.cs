@@ -16,6 +16,7 @@ internal static class RaftFigures
         Facts = FactsOf,
         Card = CardOf,
         Layout = StageLayout.Columns,
+        Groups = Votes,
         Figures = run => [Logs(run), .. Majorities(run)],
         Label = message => message switch
         {
@@ -33,6 +34,26 @@ internal static class RaftFigures
         },
         IsPlumbing = message => message is StoreMessage.FindLeader or StoreMessage.LeaderIs,
     };
+
+    /// <summary>The servers whose disks hold a vote for a candidate, or for a leader that has yet to commit an entry.</summary>
+    private static IEnumerable<ActorGroup> Votes(RunSoFar run)
+    {
+        var servers = run.All<RaftState>();
+        foreach (var (node, candidate) in servers.Where(server => run.IsUp(server.Node) && IsCandidateOrNewLeader(server.State)))
+        {
+            var term = candidate.CurrentTerm;
+            var voters = servers.Where(server => server.State.CurrentTerm == term && server.State.Disk.VotedFor == node)
+                .Select(server => server.Node).ToSet();
+            if (!voters.IsEmpty)
+            {
+                var label = Quorums.IsMajority(voters, candidate.Voters) ? $"a majority voted for {node}" : $"voted for {node}";
+                yield return new(new(label, Box.InkOf(term)), RaftServer.RoleName, voters);
+            }
+        }
+    }
+
+    private static bool IsCandidateOrNewLeader(RaftState server) =>
+        server.Role == ServerRole.Candidate || server.CommitIndex < server.Leadership?.FirstIndex;
 
     private static Grid Logs(RunSoFar run)
     {
