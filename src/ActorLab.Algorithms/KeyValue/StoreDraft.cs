@@ -34,6 +34,11 @@ internal ref struct StoreDraft(ReplicatedStore store, int maxSessions, Replicate
     /// <summary>A command that was retried is answered from the session, and not applied again.</summary>
     private (RequestStatus Status, KvReply? Reply) ApplyOnce(LogCommand.Operation operation, long index)
     {
+        if (SessionlessClient.IsClientId(operation.Session) && !_sessions.Table.Sessions.ContainsKey(operation.Session))
+        {
+            _sessions.Open(operation.Session, maxSessions);
+        }
+
         var (status, reply) = lookup(_sessions.Table, operation);
         if (status == RequestStatus.New)
         {

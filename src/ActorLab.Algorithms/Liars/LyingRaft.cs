@@ -10,6 +10,8 @@ internal static class LyingRaft
     private const string Name = "lying-raft";
     private const string Summary = "Raft with servers that may lie, which it is not made for.";
 
+    private static readonly Seq<string> Extensions = ["prevote", "leases", "sessions"];
+
     private static readonly LoyalAgreement Agreement = LoyalAgreement.Of<RaftState>(
         server => server.LastApplied, AppliedSince, StoreLies.Quote, server => server.Log.SnapshotIndex);
 
@@ -23,11 +25,17 @@ internal static class LyingRaft
             new("candidates", "the checker lets only this many servers stand for election, from n1 on", 1, 1, 9),
             StoreLies.Clients,
             .. StoreLies.Parameters(Strategies([])),
+            .. RaftScenario.Family.Parameters.Where(parameter => Extensions.Contains(parameter.Name)),
         ],
         Promises = _ => [],
         Build = given =>
         {
             var values = ScenarioArguments.Read(given.IsOn("clients") ? "" : "clients=0 prevote=0 lossy=0 operations=1 terms=1 rounds=1");
+            foreach (var name in Extensions.Where(name => !given.IsOn(name)))
+            {
+                values = values.Set(name, 0);
+            }
+
             var raft = new CheckWorld { Fifo = !given.IsOn("clients") }.ApplyTo(RaftScenario.Family.With(values.Set("servers", given["servers"])));
             var bounded = raft with
             {

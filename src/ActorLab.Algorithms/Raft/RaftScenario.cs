@@ -36,6 +36,8 @@ public static class RaftScenario
             new ScenarioParameter("linger", "milliseconds a leader waits to batch commands; 0: no batching", 0, 0, 1_000),
             ScenarioParameter.Switch("thrifty", "new entries go to a majority, and to the others with the next heartbeat; off: to all at once"),
             ScenarioParameter.Switch("prevote", "PreVote and CheckQuorum; off: the elections of the paper's Figure 2", isOn: true),
+            ScenarioParameter.Switch("leases", "followers give their leader a lease; off: one election timer, no CheckQuorum", isOn: true),
+            ScenarioParameter.Switch("sessions", "clients open sessions and retry writes; off: they send each write once", isOn: true),
         ],
         given => With(given, (members, options) => new RaftServer(members, options)))
     {
@@ -117,7 +119,7 @@ public static class RaftScenario
         {
             HasClients = given.IsOn("clients"),
             PreVote = given.IsOn("prevote"),
-            CheckQuorum = given.IsOn("prevote"),
+            CheckQuorum = given.IsOn("prevote") && given.IsOn("leases"),
             CompactEntries = given["compact"],
             MaxChunkBytes = 64,
             Linger = TimeSpan.FromMilliseconds(given["linger"]),
@@ -133,8 +135,15 @@ public static class RaftScenario
 
         var (nodes, members) = (given["servers"], given["members"] == 0 ? given["servers"] : given["members"]);
         var changes = Changes(given);
-        return Of(NodeId.Range(nodes), NodeId.Range(members), chosen, ClientOptions.Default, server) with
+        var scenario = Of(NodeId.Range(nodes), NodeId.Range(members), chosen, ClientOptions.Default, (voters, options) =>
         {
+            var made = server(voters, options);
+            made.HasLeases = given.IsOn("leases");
+            return made;
+        });
+        return scenario with
+        {
+            Placements = given.IsOn("sessions") ? scenario.Placements : WithoutSessions(scenario.Placements, chosen),
             Workload = Enumerable.Range(1, given["operations"]).Select(number => Plan(number, given)).ToSeq().AddRange(changes)
                 .AddRange(RaftStages.Workload(stage)),
             Properties = given["compact"] > 0 || given["snapshots"] > 0 || stage == RaftStages.Snapshot
@@ -147,6 +156,12 @@ public static class RaftScenario
                 : [],
             Constraint = Bound(given["terms"], given["rounds"], stage),
         };
+    }
+
+    private static Seq<Placement> WithoutSessions(Seq<Placement> placements, RaftOptions options)
+    {
+        var client = RoleBinding.Of(new SessionlessClient(RaftServer.ProtocolFor(options), ClientOptions.Default));
+        return [.. placements.Select(placed => placed.Address.Role == RaftServer.ClientRoleName ? placed with { Role = client } : placed)];
     }
 
     /// <summary>What whoever runs the servers asks for, of servers in turn: only one that leads, or knows who does, heeds it.</summary>

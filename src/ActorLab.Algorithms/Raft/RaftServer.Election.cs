@@ -17,7 +17,7 @@ public partial class RaftServer
         Invariant.Require(state.Role != ServerRole.Leader, "A leader has no election timeout");
         if (!Configurations.MayStand(state, turn.Self.Node))
         {
-            return state; // the next message from a leader restarts the timeout
+            return state with { LeaderId = null }; // the next message from a leader restarts the timeout
         }
 
         _electionTimeout.Start(turn); // a new random length, or candidates that split the vote would split it again
@@ -132,7 +132,7 @@ public partial class RaftServer
     internal RaftState Follow(RaftState state, NodeId leader, Turn<RaftMessage> turn)
     {
         Invariant.Require(state.Role != ServerRole.Leader, "Election Safety: one leader in a term");
-        _electionTimeout.HearLeader(state, turn);
+        RestartTimeoutForLeader(state, turn);
         return state.LeaderId == leader && state.Role == ServerRole.Follower
             ? state
             : state with { Role = ServerRole.Follower, LeaderId = leader, Candidacy = null };
