@@ -22,7 +22,7 @@ internal sealed record TimeState(
 /// <summary>What time runs to: a step that <paramref name="IsIt"/>.</summary>
 internal sealed record TimeGoal(string Name, Func<SlowStep, bool> IsIt)
 {
-    public const string AnyHighlight = "highlight";
+    public const string AnyHighlight = TimeSyntax.AnyHighlight;
 
     /// <summary>How many of the steps that lead to a goal are told.</summary>
     public const int StepsShown = 12;

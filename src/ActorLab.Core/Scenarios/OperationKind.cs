@@ -15,6 +15,11 @@ public sealed record OperationParameter(
 
     /// <summary>Whether an optional parameter is given by its place, even if it is not the first.</summary>
     internal bool IsPositional { get; init; }
+
+    /// <summary>The only values that the console accepts; empty for any.</summary>
+    internal Seq<string> Choices { get; init; }
+
+    internal bool RefusesEmpty { get; init; }
 }
 
 /// <summary>An operation that users of a scenario can request. One declaration serves the console, HTTP and workloads.</summary>

@@ -15,4 +15,8 @@ internal static class StandIn
         kind with { ValueIn = valueIn, OnlyReads = onlyReads };
 
     public static OperationParameter Positional(this OperationParameter parameter) => parameter with { IsPositional = true };
+
+    public static OperationParameter OneOf(this OperationParameter parameter, Seq<string> choices) => parameter with { Choices = choices };
+
+    public static OperationParameter NotEmpty(this OperationParameter parameter) => parameter with { RefusesEmpty = true };
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -8,8 +7,6 @@ namespace ActorLab.Lab;
 internal sealed class LinkPalette(
     NodeSurvey survey, NodeClient client, FaultPlans faults, FaultStriker striker, Action<LinkRule> requirePossible)
 {
-    private static readonly TimeSpan UsualWindow = TimeSpan.FromMilliseconds(50);
-
     /// <summary>Says which messages the rules affect.</summary>
     public required string Summary { get; init; }
 
@@ -18,26 +15,8 @@ internal sealed class LinkPalette(
 
     public Palette Palette => new("link", Summary,
     [
-        Rule(LinkSyntax.Drop),
-        Rule(LinkSyntax.Delay),
-        Rule(new("duplicate --probability=0.2", "Messages arrive twice.", [], _ => new LinkRule.Duplicate())),
-        Rule(new("reorder --window=100ms --probability=0.3", "Holds each message for a random time, so that messages overtake each other.",
-            [
-                Parameter.Duration("window", "the longest hold").AsSwitch()
-                    .Between(LinkSyntax.MinDelay, LinkRule.LongestDelay).Or(UsualWindow),
-            ],
-            c => new LinkRule.Reorder { Within = c.Duration("window") })),
-        Rule(new("corrupt --to=n3 --probability=0.05",
-            "Bytes of messages change on the way; the receiver's checksum shows it, and the message is dropped.",
-            [], _ => new LinkRule.Corrupt())),
-        Rule(new("bandwidth 100000 --from=n1", "Limits the bandwidth of a link.",
-            [Parameter.Integer("bytes", "bytes per second").Between(1, LinkRule.MostBandwidth)],
-            c => new LinkRule.Bandwidth { BytesPerSecond = (int)c.Integer("bytes") })),
-        new Command("show", "The rules in force, and what they did, as the nodes observed it.")
-        {
-            Example = "link show",
-            Handler = Show,
-        },
+        .. LinkSyntax.All.Select(Rule),
+        LinkSyntax.Show with { Handler = Show },
         LinkSyntax.Clear with { Handler = Clear },
     ]);
 
@@ -75,20 +54,9 @@ internal sealed class LinkPalette(
         var answers = await survey.AskAll(client.LinkFaults, stopped).ConfigureAwait(false);
         var counts = answers.SelectMany(answer => answer.Answer?.Rules ?? []).ToLookup(count => count.Rule);
         c.Table(
-            ["rule", "does", "of", "from", "to", Column.Right("probability"), Column.Right("at most"), Column.Right("seed"), Column.Right("seen"), Column.Right("hit")],
-            plan.Links.Select(rule => new Cell[]
-            {
-                Cell.Strong(rule.Id),
-                rule.Verb(),
-                $"{rule.Message ?? "messages"}{(rule.Scenario is null ? "" : $" of {rule.Scenario}")}",
-                rule.From?.Name ?? "all",
-                $"{rule.To?.Name ?? "all"}{(rule.BothWays ? " and back" : "")}",
-                rule.Probability.ToString(CultureInfo.InvariantCulture),
-                rule.Limit is { } limit ? limit : "",
-                rule.Seed,
-                counts[rule.Id].Sum(count => count.Seen),
-                counts[rule.Id].Sum(count => count.Hit),
-            }));
+            [.. LinkSyntax.Columns, Column.Right("seen"), Column.Right("hit")],
+            plan.Links.Select(Cell[] (rule) =>
+                [.. LinkSyntax.RowOf(rule), counts[rule.Id].Sum(count => count.Seen), counts[rule.Id].Sum(count => count.Hit)]));
         if (!plan.Messages.IsEmpty)
         {
             var rates = answers.SelectMany(answer => answer.Answer?.Rules ?? []).Where(count => count.Rule.StartsWith("messages.", StringComparison.Ordinal));

@@ -9,26 +9,22 @@ internal abstract class NodePalette(Supervisor supervisor, ILogger log)
 {
     public Palette Palette => new("node", FaultSyntax.NodeSummary,
     [
-        new Command("list", "Lists the nodes and their processes, and the machines of a lab that has several.")
-        {
-            Example = "node list",
-            Handler = Handlers.AtOnce(List),
-        },
+        FaultSyntax.List with { Handler = Handlers.AtOnce(List) },
         OnNodes(FaultSyntax.Kill, async (c, node) =>
         {
             var pid = supervisor[node].Pid;
             await supervisor.Kill(node).ConfigureAwait(false);
-            c.Line(Cell.Strong(node), $" was killed (process {pid}); node start {node} starts it again");
+            c.Line(Cell.Strong(node), AnswerText.Killed(node, pid));
         }),
         OnNodes(FaultSyntax.Pause, async (c, node) =>
         {
             await supervisor.Pause(node).ConfigureAwait(false);
-            c.Line(Cell.Strong(node), $" is paused; node resume {node} resumes it");
+            c.Line(Cell.Strong(node), AnswerText.Paused(node));
         }),
         OnNodes(FaultSyntax.Resume, async (c, node) =>
         {
             await supervisor.Resume(node).ConfigureAwait(false);
-            c.Line(Cell.Strong(node), " is running again");
+            c.Line(Cell.Strong(node), AnswerText.Resumed);
         }),
         .. OwnCommands,
     ]);

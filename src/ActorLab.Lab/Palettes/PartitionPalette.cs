@@ -16,16 +16,7 @@ internal sealed class PartitionPalette(NodeSurvey survey, NodeClient client, Fau
     public Palette Palette => new("partition", PartitionSyntax.Summary,
     [
         .. PartitionSyntax.Fixed("n1,n2|n3,n4,n5").Select(Shape),
-        Shape(new("random --seed=7", "Cuts random one-way links; the same seed cuts the same links.",
-            [
-                Parameter.Integer("seed", "the seed; random and printed if omitted").AsSwitch(),
-                Parameter.Number("share", "the share of one-way links to cut").AsSwitch().Between(0, 1).Or("0.3"),
-            ],
-            (c, nodes) =>
-            {
-                var seed = c.IntegerOrNull("seed") ?? System.Random.Shared.Next(1, 1_000_000);
-                return ($"--seed={seed}", LinkText.Random(nodes, seed, c.Number("share")));
-            })),
+        Shape(PartitionSyntax.Random(() => Random.Shared.Next(1, 1_000_000))),
         new FlapPalette(survey.Ids, faults).Command(PartitionSyntax.Add, Flap),
         PartitionSyntax.Heal with
         {
@@ -33,11 +24,7 @@ internal sealed class PartitionPalette(NodeSurvey survey, NodeClient client, Fau
                 ? Change(c, $"heal {named}", plan => plan.Cuts.Except(links), stopped)
                 : Change(c, "heal", _ => [], stopped),
         },
-        new Command("show", "Shows the requested cuts and what probes between the nodes observe.")
-        {
-            Example = "partition show",
-            Handler = Show,
-        },
+        PartitionSyntax.Show with { Handler = Show },
     ]);
 
     private Command Shape(PartitionSyntax shape) => shape.Command with
@@ -79,13 +66,9 @@ internal sealed class PartitionPalette(NodeSurvey survey, NodeClient client, Fau
         var answers = await survey.AskAll(client.Links, stopped).ConfigureAwait(false);
         var names = answers.Select(answer => answer.Node.Name).ToList();
         var flapping = faults.Flapping;
-        var columns = names.Select(name => Column.Center(name)).Prepend("from \\ to").ToList();
-        c.Table(columns, names.Select(from => answers
-            .Select(to => flapping?.Links.Contains(new Link(new NodeId(from), new NodeId(to.Node.Name))) == true
-                ? Cell.Warn("flaps") // probes are too slow to tell which turn it is
-                : Mark(from, to.Node.Name, plan, to.Answer?.FirstOrDefault(link => link.Peer == from), since))
-            .Prepend(Cell.Strong(from))
-            .ToList()));
+        PartitionSyntax.ShowLinks(c, names, (from, to) => flapping?.Links.Contains(new Link(new NodeId(from), new NodeId(to))) == true
+            ? Cell.Warn("flaps") // probes are too slow to tell which turn it is
+            : Mark(from, to, plan, answers[names.IndexOf(to)].Answer?.FirstOrDefault(link => link.Peer == from), since));
         c.Line(Cell.Good("ok"), ": heard, ", Cell.Bad("cut"), ": silent as asked, ", Cell.Warn("unheard"), ": silent though not cut, ",
             Cell.Warn("leaks"), ": heard though cut, ", Cell.Dim("?"), ": no answer");
         c.Line(Footnote, Tone.Dim);

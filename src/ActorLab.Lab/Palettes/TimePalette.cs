@@ -9,10 +9,6 @@ internal abstract class TimePalette(LabTime labTime, NodeLimits limits, PausedOp
 {
     public const string Name = "time";
 
-    protected const int MaxSlow = 10_000;
-
-    private static readonly Parameter Message = Parameter.Integer("message", "its number in time show").Between(1, int.MaxValue);
-
     protected LabTime Time => labTime;
 
     /// <summary>Whether the nodes' timers are held too, and not only their messages.</summary>
@@ -20,22 +16,20 @@ internal abstract class TimePalette(LabTime labTime, NodeLimits limits, PausedOp
 
     protected IEnumerable<Command> MessageCommands =>
     [
-        FaultSyntax.Deliver(Message) with { Handler = (c, stopped) => Do(MoveKind.Deliver, c, stopped) },
-        FaultSyntax.Drop(Message) with { Handler = (c, stopped) => Do(MoveKind.Drop, c, stopped) },
-        FaultSyntax.Duplicate(Message) with { Handler = (c, stopped) => Do(MoveKind.Duplicate, c, stopped) },
+        OnMessage(TimeSyntax.Deliver, MoveKind.Deliver),
+        OnMessage(TimeSyntax.Drop, MoveKind.Drop),
+        OnMessage(TimeSyntax.Duplicate, MoveKind.Duplicate),
     ];
 
-    protected Command ResumeCommand => Of("resume", "Lets time run at full speed again.", "", Resume);
+    protected Command ResumeCommand => TimeSyntax.Resume with { Handler = Resume };
 
-    protected Command SlowCommand(string summary) =>
-        Of("slow", summary, "20", Slow, Parameter.Integer("factor", "how many times slower").Between(1, MaxSlow));
+    protected Command SlowCommand => TimeSyntax.Slow with { Handler = Slow };
 
-    protected Command PauseCommand(string summary) => Of("pause", summary, "", Pause);
+    protected Command PauseCommand => TimeSyntax.Pause with { Handler = Pause };
 
-    protected Command StepCommand(string summary) =>
-        Of("step", summary, "3", Step, Parameter.Integer("count", "how many steps").Between(1, 1_000).Or(1));
+    protected Command StepCommand => TimeSyntax.Step with { Handler = Step };
 
-    protected Command ShowCommand(string summary) => Of("show", summary, "", Show);
+    protected Command ShowCommand => TimeSyntax.Show with { Handler = Show };
 
     /// <summary>The running scenario that a command means.</summary>
     protected abstract ScenarioPlan PlanOf(CommandContext c);
@@ -60,8 +54,12 @@ internal abstract class TimePalette(LabTime labTime, NodeLimits limits, PausedOp
         return operations.Report(c, awaitsOne: steps.Any(step => step.Turn.Answers));
     }
 
-    protected static Command Of(string name, string summary, string example, CommandHandler handler, params Parameter[] parameters) =>
-        FaultSyntax.OnTime($"{name} {example}".TrimEnd(), summary, parameters) with { Handler = handler };
+    /// <summary>A cluster numbers its messages from 1. The simulator and the checker have other ranges.</summary>
+    private Command OnMessage(Command command, MoveKind kind) => command with
+    {
+        Parameters = [command.Parameters[0].Between(1, int.MaxValue), .. command.Parameters.Skip(1)],
+        Handler = (c, stopped) => Do(kind, c, stopped),
+    };
 
     private async Task Slow(CommandContext c, CancellationToken stopped)
     {

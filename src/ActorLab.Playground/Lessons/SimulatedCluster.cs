@@ -39,6 +39,7 @@ internal sealed class SimulatedCluster
 
         var subject = new Subject(algorithms, form.Test.Family!.Name, Scenario);
         _standings = new RunStandings(subject, properties, Run);
+        Nodes.Verdicts = Verdicts;
         Wait(StartTime);
     }
 
@@ -53,12 +54,7 @@ internal sealed class SimulatedCluster
     public bool IsPaused { get; set; }
 
     /// <summary>The simulator's findings, as a lab has them of real nodes.</summary>
-    public List<LiveVerdict> Verdicts() =>
-    [
-        .. from standing in _standings.Now(hasSteps: true, isDisturbed: true).Value
-           let since = Run.Violation is { } violation && violation.Property == standing.Name ? violation.At : TimeSpan.Zero
-           select new LiveVerdict(standing.Name, standing.Claim, standing.Verdict, (long)since.TotalMicroseconds, standing.Sentence),
-    ];
+    public List<LiveVerdict> Verdicts() => _standings.Verdicts(isDisturbed: true);
 
     public void Wait(TimeSpan time)
     {

@@ -24,8 +24,8 @@ internal sealed class SimulatedConsole(ClusterForm form, int nodes, Lazy<Simulat
     {
         try
         {
-            Parse(LinePattern.Fill(line, LinePattern.NamesIn(line).Distinct().ToMap(name => name, _ => "n1")));
-            return true;
+            var (palette, _, given) = Parse(LinePattern.Fill(line, LinePattern.NamesIn(line).Distinct().ToMap(name => name, _ => "n1")));
+            return palette is not ("live" or "time") || (given.TextOrNull("scenario") ?? form.Name) == form.Name;
         }
         catch (BadInput)
         {
@@ -50,10 +50,8 @@ internal sealed class SimulatedConsole(ClusterForm form, int nodes, Lazy<Simulat
 
     public void Wait(TimeSpan time) => Cluster.Wait(time);
 
-    /// <summary>Only lessons type these commands, so they need no help.</summary>
-    private static Command Of(string name, Action<CommandContext> handle, params Parameter[] parameters) => new(name, name)
+    private static Command Of(Command command, Action<CommandContext> handle) => command with
     {
-        Parameters = parameters,
         Handler = (given, _) =>
         {
             handle(given);
@@ -85,37 +83,19 @@ internal sealed class SimulatedConsole(ClusterForm form, int nodes, Lazy<Simulat
         }
     }
 
-    private PaletteSet BuildPalettes()
-    {
-        var clocks = _commands.Palettes.Find("clocks");
-        return new(
+    /// <summary>Slow motion has no effect in simulated time.</summary>
+    private PaletteSet BuildPalettes() => new(
+    [
+        .. _commands.Palettes.Palettes.Where(palette => palette.Name != "time"),
+        new Palette("time", "The simulator's time.",
         [
-            .. _commands.Palettes.Palettes.Where(palette => palette.Name is not ("clocks" or "time")),
-            clocks with { Commands = [.. clocks.Commands, Of("bound", SetBound, [.. FaultSyntax.Bound.Parameters])] },
-            new Palette("live", "The verdict.", [Of("verdict", ShowVerdict, Parameter.Choice("scenario", "which", [form.Name]))]),
-            new Palette("time", "The simulator's time.",
-            [
-                Of("slow", c => SetPaused(c, false), Parameter.Integer("factor", "of no effect in simulated time")),
-                Of("pause", c => SetPaused(c, true)),
-                Of("resume", c => SetPaused(c, false)),
-                Of("show", ShowTime),
-                Of("until", RunToGoal, Parameter.Text("moment", "a highlight or a message"),
-                    Parameter.Integer("slow", "of no effect in simulated time").AsSwitch(),
-                    Parameter.Flag("or-past", "of no effect, since nobody steps by hand")),
-            ]),
-        ]);
-    }
-
-    private void SetBound(CommandContext c)
-    {
-        foreach (var node in Cluster.Run.Places.Nodes)
-        {
-            node.Clock.Bound = (long)c.Duration("epsilon").TotalMicroseconds;
-        }
-    }
-
-    private void ShowVerdict(CommandContext c) =>
-        VerdictTable.Show(c, Cluster.Verdicts(), micros => $"{micros / 1_000} ms of simulated time");
+            Of(TimeSyntax.Slow, c => SetPaused(c, false)),
+            Of(TimeSyntax.Pause, c => SetPaused(c, true)),
+            Of(TimeSyntax.Resume, c => SetPaused(c, false)),
+            Of(TimeSyntax.Show, ShowTime),
+            Of(TimeSyntax.Until, RunToGoal),
+        ]),
+    ]);
 
     private void SetPaused(CommandContext c, bool isPaused)
     {

@@ -3,24 +3,28 @@ namespace ActorLab.Playground;
 /// <summary>The console's commands that a run in the page understands. They are typed as in <c>pbm</c>.</summary>
 internal static class Commands
 {
-    private static readonly Parameter Message = Parameter.Integer("message", "its number, which a click on it shows");
-
-    public static Command Pause => FaultSyntax.OnTime("pause", "Stops the time.");
-
-    public static Command Hold => FaultSyntax.OnTime("hold 7", "Keeps a message under way until you deliver or drop it.", Message);
-
-    public static Command[] OnMessages() => [FaultSyntax.Deliver(Message), FaultSyntax.Drop(Message), FaultSyntax.Duplicate(Message)];
+    public static Command[] OnMessages() => [TimeSyntax.Deliver, TimeSyntax.Drop, TimeSyntax.Duplicate];
 
     public static Palette TimePalette(Command[] commands) => new("time", "Decide what becomes of single messages.", commands);
 
-    public static PaletteSet ForSteering() =>
-        new([new Palette("node", FaultSyntax.NodeSummary, [FaultSyntax.Kill, FaultSyntax.Start]), TimePalette([Pause, .. OnMessages()])]);
+    public static PaletteSet ForSteering() => new(
+    [
+        new Palette("node", FaultSyntax.NodeSummary, [FaultSyntax.Kill, FaultSyntax.Start]),
+        TimePalette([TimeSyntax.Pause, .. OnMessages()]),
+    ]);
 
     /// <summary>Reads a line against the definitions.</summary>
     /// <exception cref="BadInput">It is none of these commands.</exception>
     public static (string Palette, string Command, CommandContext Given) Parse(string line, PaletteSet palettes, Set<NodeId> nodes)
     {
-        var call = CommandLine.Parse(WordsOf(line), palettes);
+        var words = WordsOf(line);
+        if (words is [var first, var second, ..] && WhyAbsent(first, second) is { } reason
+            && !palettes.Palettes.Any(palette => palette.Name == first && palette.Commands.Any(known => known.Name == second)))
+        {
+            throw new BadInput($"{SafeText.Shorten($"{first} {second}", 60)} {reason}");
+        }
+
+        var call = CommandLine.Parse(words, palettes);
         var (_, command) = palettes.Find(call.Palette, call.Command);
         var arguments = ArgumentBinder.Bind(call.Palette, command, call.Arguments, [.. nodes.Select(node => node.Name)]);
         return (call.Palette, call.Command, new CommandContext(arguments, _ => { }));
@@ -31,4 +35,19 @@ internal static class Commands
         var words = CommandLine.Split(line);
         return words is ["pbm", .. var rest] ? rest : words;
     }
+
+    /// <summary>Why the page lacks a command of the cluster, as the rest of a sentence; null for other words.</summary>
+    private static string? WhyAbsent(string palette, string command) => (palette, command) switch
+    {
+        ("time", "slow" or "step" or "until" or "resume" or "show") =>
+            "is for a cluster. Here the page's controls move time, and the stage shows messages and timers.",
+        ("live", "actor") => "is for a cluster. Here a click on an actor shows its state.",
+        ("cluster" or "actor" or "remote" or "sharding" or "scenario" or "fault" or "trace" or "log" or "lesson", _)
+            or ("node", "stop" or "invite" or "forget")
+            or ("live", "link" or "close" or "load" or "break" or "plan")
+            or ("clocks", "source" or "compare")
+            or ("partition", "flap")
+            or (_, "place" or "watch") => "needs a cluster of processes: lab up starts one on your machine.",
+        _ => null,
+    };
 }

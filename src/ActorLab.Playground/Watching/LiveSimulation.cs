@@ -33,6 +33,7 @@ internal sealed class LiveSimulation
         _nodes = new SimulatedNodes(commands.Form, setup.Scenario, options) { LastOperation = OperationsBefore };
         _run = _nodes.Run;
         _standings = new RunStandings(subject, setup.Options.Properties ?? [], _run);
+        _nodes.Verdicts = () => _standings.Verdicts(IsDisturbed);
         RunTo(0);
     }
 

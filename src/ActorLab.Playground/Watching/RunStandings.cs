@@ -37,6 +37,13 @@ internal sealed class RunStandings(Subject subject, Seq<Property> properties, Si
         return new(() => standings.ConvertAll(standing => standing.Value));
     }
 
+    public List<LiveVerdict> Verdicts(bool isDisturbed) =>
+    [
+        .. from standing in Now(hasSteps: true, isDisturbed).Value
+           let since = run.Violation is { } violation && violation.Property == standing.Name ? violation.At : TimeSpan.Zero
+           select new LiveVerdict(standing.Name, standing.Claim, standing.Verdict, (long)since.TotalMicroseconds, standing.Sentence),
+    ];
+
     private static Standing Judge(Property.OfHistory claim, History history)
     {
         var judged = claim.Judge(history);

@@ -2,7 +2,7 @@ using ActorLab.Simulation;
 
 namespace ActorLab.Playground;
 
-// The commands that disturb nodes, links, clocks and single messages.
+// The commands that disturb nodes, links and single messages.
 internal sealed partial class SimulatedCommands
 {
     private static readonly string[] WithinNode = [];
@@ -17,37 +17,67 @@ internal sealed partial class SimulatedCommands
     [
         new("node", FaultSyntax.NodeSummary,
         [
-            OnNodes(FaultSyntax.Kill, "was killed", node => [new FaultAction.Crash(node)]),
-            OnNodes(FaultSyntax.Start, "is up", node => [new FaultAction.Restart(node)]),
-            OnNodes(FaultSyntax.Restart, "is up", node => [new FaultAction.Crash(node), new FaultAction.Restart(node)]),
-            OnNodes(FaultSyntax.Pause, "is paused", node => [new FaultAction.Pause(node)]),
-            OnNodes(FaultSyntax.Resume, "is running again", node => [new FaultAction.Resume(node)]),
+            OnNodes(FaultSyntax.Kill, name => AnswerText.Killed(name, process: null), node => [new FaultAction.Crash(node)]),
+            OnNodes(FaultSyntax.Start, _ => " is up", node => [new FaultAction.Restart(node)]),
+            OnNodes(FaultSyntax.GracefulRestart, _ => " is up", node => [new FaultAction.Crash(node), new FaultAction.Restart(node)]),
+            OnNodes(FaultSyntax.Pause, AnswerText.Paused, node => [new FaultAction.Pause(node)]),
+            OnNodes(FaultSyntax.Resume, _ => AnswerText.Resumed, node => [new FaultAction.Resume(node)]),
+            Reads(FaultSyntax.List, ListNodes),
         ]),
         new("partition", PartitionSyntax.Summary,
-            [.. PartitionSyntax.Fixed($"n1|{string.Join(",", _ids.Skip(1))}").Select(OnCuts), Acts(PartitionSyntax.Heal, Heal)]),
+        [
+            .. PartitionSyntax.Fixed($"n1|{string.Join(",", _ids.Skip(1))}").Select(OnCuts),
+            OnCuts(PartitionSyntax.Random(() => 1)), // a link to the run must cut the same links
+            Acts(PartitionSyntax.Heal, Heal),
+            Reads(PartitionSyntax.Show, ShowCuts),
+        ]),
         new("link", "Rules for messages.",
         [
-            Acts(LinkSyntax.Drop.Command, (nodes, c) => AddRule(nodes, c, LinkSyntax.Drop)),
-            Acts(LinkSyntax.Delay.Command with { Example = "link delay 50ms" }, (nodes, c) => AddRule(nodes, c, LinkSyntax.Delay)),
+            .. LinkSyntax.All.Select(syntax => Acts(syntax.Command, (nodes, c) => AddRule(nodes, c, syntax))),
+            Reads(LinkSyntax.Show, (nodes, c) => c.Table(LinkSyntax.Columns, nodes.Run.Rules.Select(LinkSyntax.RowOf))),
             Acts(LinkSyntax.Clear with { Example = "link clear" }, ClearRules),
         ]),
-        new("clocks", "Set the nodes' clocks wrong.", [Acts(FaultSyntax.Skew, Skew)]),
+        ClockPalette(),
+        new("live", "The verdict.", [Reports(FaultSyntax.Verdict with { Example = $"live verdict {Form.Name}" }, ShowVerdict)]),
         Commands.TimePalette(
         [
-            Reads(Commands.Pause, (_, _) => { }), // the page has the clock
-            .. Commands.OnMessages().Append(Commands.Hold)
+            Reads(TimeSyntax.Pause, (_, _) => { }), // the page has the clock
+            .. Commands.OnMessages().Append(TimeSyntax.Hold)
                 .Select(command => Acts(command, (nodes, c) => ActOnMessage(nodes, c.Integer("message"), command.Name))),
         ]),
     ];
 
-    private Command OnNodes(Command command, string outcome, Func<NodeId, FaultAction[]> actionsOn) => Acts(command, (nodes, c) =>
+    private static void ListNodes(SimulatedNodes nodes, CommandContext c) => c.Table(
+        ["node", "process"], nodes.Run.Places.Nodes.Select(Cell[] (node) => [Cell.Strong(node.Id.Name), SimulatedNodes.LifeOf(node)]));
+
+    private void ShowCuts(SimulatedNodes nodes, CommandContext c) => PartitionSyntax.ShowLinks(
+        c, [.. _ids.Select(node => node.Name)],
+        (from, to) => from == to ? Cell.Dim("-")
+            : nodes.Run.Cuts.Contains(new Link(new NodeId(from), new NodeId(to))) ? Cell.Bad("cut")
+            : Cell.Good("ok"));
+
+    private void ShowVerdict(SimulatedNodes nodes, CommandContext c)
+    {
+        RequireOwnScenario(c.Text("scenario"));
+        VerdictTable.Show(c, nodes.Verdicts(), micros => $"{micros / 1_000} ms of simulated time");
+    }
+
+    private void RequireOwnScenario(string? scenario)
+    {
+        if (scenario is not null && scenario != Form.Name)
+        {
+            throw new BadInput(Suggest.Unknown("scenario", scenario, [Form.Name]));
+        }
+    }
+
+    private Command OnNodes(Command command, Func<string, string> said, Func<NodeId, FaultAction[]> actionsOn) => Acts(command, (nodes, c) =>
     {
         foreach (var name in c.Nodes("nodes"))
         {
             var node = nodes.Run.Places.NodeAt(new NodeId(name));
             var wasUp = node.IsUp;
             Array.ForEach(actionsOn(node.Id), nodes.Run.Strike);
-            c.Line(Cell.Strong(name), wasUp || node.IsUp ? $" {outcome}" : " is down");
+            c.Line(Cell.Strong(name), wasUp || node.IsUp ? said(name) : " is down");
         }
     });
 
@@ -73,9 +103,10 @@ internal sealed partial class SimulatedCommands
     {
         // The seed is not random, so that a link to the run affects the same messages.
         var rule = syntax.Read(c, defaultSeed: nodes.LastRule + 1);
-        if (rule.Scenario is { } scenario && scenario != Form.Name)
+        RequireOwnScenario(rule.Scenario);
+        if (rule is LinkRule.Reorder && nodes.Scenario.Network.FifoPerLink)
         {
-            throw new BadInput(Suggest.Unknown("scenario", scenario, [Form.Name]));
+            throw NeedsOrder(nodes.Scenario);
         }
 
         if (rule.Message is { } message && MessageNames.Of(nodes.Scenario) is var known && !known.Contains(message))
@@ -101,12 +132,8 @@ internal sealed partial class SimulatedCommands
         c.Say(Cell.Good(LinkSyntax.Cleared([.. before.Select(rule => rule.Id)], id, nodes.Run.Rules.Count)));
     }
 
-    private static void Skew(SimulatedNodes nodes, CommandContext c)
-    {
-        var offset = ClockOffset.Parse(c.Text("offset"));
-        nodes.Run.Strike(new FaultAction.Clock(new NodeId(c.Node("node")), TimeSpan.FromMicroseconds(offset), TimeSpan.Zero));
-        c.Line($"the clock of {c.Node("node")} is {ClockText.Offset(offset)}");
-    }
+    private static BadInput NeedsOrder(Scenario scenario) =>
+        new($"{scenario.Name} needs links that keep order, so no message may overtake another.");
 
     private static void ActOnMessage(SimulatedNodes nodes, long number, string command)
     {
@@ -121,7 +148,7 @@ internal sealed partial class SimulatedCommands
         var first = underWay.Find(one => one.From == envelope.From && one.To == envelope.To)!;
         if (nodes.Scenario.Network.FifoPerLink && (command == "hold" || (command == "deliver" && first.Number != number)))
         {
-            throw new BadInput($"{nodes.Scenario.Name} needs links that keep order, so no message may overtake another.");
+            throw NeedsOrder(nodes.Scenario);
         }
 
         Action<Envelope> act = command switch { "deliver" => run.DeliverNow, "drop" => run.Lose, "hold" => run.Hold, _ => run.Repeat };

@@ -17,7 +17,7 @@ internal sealed partial class SimulatedCommands
         List<Command> commands =
         [
             .. Form.Operations.Select(kind => Waits(CommandOf(kind), (nodes, c, reply) => Operate(nodes, c, reply, kind))),
-            Reads(FaultSyntax.Of($"{Form.Name} status", Form.Status?.Summary ?? "Shows the state of each role."), ShowStatus),
+            Reads(FormSyntax.Status(Form.Name, Form.Status), ShowStatus),
             .. Form.Excerpts.Select(excerpt => Reads(FormSyntax.Read(Form, excerpt), (nodes, c) => Read(nodes, c, excerpt))),
             .. Form.Listings.Select(text => Reads(FaultSyntax.Of($"{Form.Name} {text.Name}", text.Summary), (_, c) => text.Show(c))),
         ];
@@ -38,15 +38,7 @@ internal sealed partial class SimulatedCommands
 
     private Command CommandOf(OperationKind kind)
     {
-        Parameter[] parameters =
-        [
-            .. kind.Parameters.Select(OperationSyntax.ParameterOf),
-            Parameter.Node("node", "the node to ask; the first that is running when left out").AsSwitch(),
-            Parameter.Duration("timeout", "how long to wait for an answer").AsSwitch()
-                .Between(TimeSpan.FromMilliseconds(10), TimeSpan.FromMinutes(1)),
-        ];
-        var example = OperationSyntax.ExampleOf(Form.Name, kind with { Parameters = [.. kind.Parameters.Select(WithSmallExample)] });
-        var command = FaultSyntax.Of(example, kind.Summary, [.. parameters.DistinctBy(one => one.Name)]);
+        var command = FormSyntax.Operation(Form.Name, kind with { Parameters = [.. kind.Parameters.Select(WithSmallExample)] });
         return FormSyntax.WithNodeFirst(Form, kind, command);
     }
 
@@ -66,7 +58,7 @@ internal sealed partial class SimulatedCommands
             return;
         }
 
-        var limit = (arguments.ContainsKey("timeout") ? null : c.DurationOrNull("timeout")) ?? kind.Limit ?? SimulatedOperation.UsualLimit;
+        var limit = FormSyntax.LimitOf(kind, c);
         var operations = roles.ConvertAll(role => nodes.Submit(role, kind.Build(arguments), limit));
         var asked = string.Join(", ", roles.Select(role => role.Node.Id.Name));
         if (operations[0].IsOneWay)
@@ -144,7 +136,7 @@ internal sealed partial class SimulatedCommands
         var before = nodes.Leader;
         if (before?.Node == node)
         {
-            c.Line($"{node} already leads term {before.Term}");
+            c.Line(AnswerText.AlreadyLeads(node, before.Term));
             return;
         }
 
@@ -171,7 +163,7 @@ internal sealed partial class SimulatedCommands
     {
         if (nodes.Run.Places.Nodes.All(node => node.IsUp))
         {
-            c.Line("no node is down");
+            c.Line(AnswerText.NoNodeDown);
             return;
         }
 

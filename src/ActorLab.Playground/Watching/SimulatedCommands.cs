@@ -109,4 +109,15 @@ internal sealed partial class SimulatedCommands
         _reading.Add(command);
         return Acts(command, handler);
     }
+
+    /// <summary>A command that reads, and whose output is shown even if it then fails.</summary>
+    private Command Reports(Command command, Action<SimulatedNodes, CommandContext> handler)
+    {
+        _reading.Add(command);
+        return Waits(command, (nodes, c, reply) =>
+        {
+            reply.Await("", nodes.Run.Now, () => true, () => handler(nodes, c));
+            reply.Poll(nodes.Run.Now);
+        });
+    }
 }

@@ -9,11 +9,13 @@ internal sealed class SimulatedNodes
 {
     private readonly ClusterForm _form;
     private readonly Dictionary<long, SimulatedOperation> _open = [];
+    private readonly long _configuredBound;
     private bool _isAtCrashPoint;
 
     public SimulatedNodes(ClusterForm form, Scenario scenario, SimulationOptions options)
     {
         _form = form;
+        _configuredBound = (long)options.ClockError.TotalMicroseconds;
         Scenario = scenario;
         Run = new SimulationRun(scenario, options with { Watch = options.Watch + See, WatchReleased = Complete });
     }
@@ -28,6 +30,14 @@ internal sealed class SimulatedNodes
     public long LastOperation { get; set; }
 
     public int LastRule { get; set; }
+
+    /// <summary>Judges the run so far.</summary>
+    public Func<List<LiveVerdict>> Verdicts { get; set; } = () => [];
+
+    /// <summary>What <c>clocks drift</c> has set, by node.</summary>
+    public Dictionary<string, long> OrderedDrifts { get; } = [];
+
+    public long ClockBound => Run.Places.Nodes[0].Clock.Bound ?? _configuredBound;
 
     public List<Reply> Waiting { get; } = [];
 
@@ -46,6 +56,15 @@ internal sealed class SimulatedNodes
     /// <summary>Forms expect JSON that came over the wire, where a number has no particular type.</summary>
     public static JsonObject AsSent(JsonObject json) => JsonNode.Parse(json.ToJsonString())!.AsObject();
 
+    public static Cell LifeOf(Simulation.NodeSlot node) =>
+        !node.IsUp ? Cell.Dim("down") : node.IsPaused ? Cell.Warn("paused") : Cell.Good("running");
+
+    public List<ClockSkew> Clocks()
+    {
+        var now = (long)Run.Now.TotalMicroseconds;
+        return [.. Run.Places.Nodes.Select(node => new ClockSkew(node.Id, node.Clock.OffsetAt(now), node.Clock.DriftPerSecond, now))];
+    }
+
     /// <summary>The role on a named node, or else on the default node.</summary>
     public RoleSlot Find(string role, string? node)
     {
@@ -61,8 +80,8 @@ internal sealed class SimulatedNodes
     public Seq<RoleReport> Reports(Seq<string> roles) => [.. Run.Places.Nodes.Select(node =>
     {
         var facts = Running.Where(role => role.Node == node && roles.Contains(role.Address.Role)).ToMap(role => role.Address.Role, JsonOf);
-        var life = !node.IsUp ? Cell.Dim("down") : node.IsPaused ? Cell.Warn("paused") : Cell.Good("running");
-        return new RoleReport(node.Id.Name, life, node.IsUp && !node.IsPaused, facts.FindOr(roles[0], null!), null) { Roles = facts };
+        var isRunning = node.IsUp && !node.IsPaused;
+        return new RoleReport(node.Id.Name, LifeOf(node), isRunning, facts.FindOr(roles[0], null!), null) { Roles = facts };
     })];
 
     /// <summary>Lets time pass, and resumes each waiting command at the step that it waits for.</summary>

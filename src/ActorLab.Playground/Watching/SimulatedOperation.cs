@@ -12,7 +12,7 @@ internal sealed class SimulatedOperation(ClusterForm form, RoleSlot role, Operat
     private const int NotDone = 503;
     private const int Unknown = 504;
 
-    public static readonly TimeSpan UsualLimit = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan UsualLimit = FormSyntax.UsualLimit;
 
     private readonly object _before = SimulatedNodes.StateOf(role);
     private readonly long _incarnation = role.Node.Incarnation;

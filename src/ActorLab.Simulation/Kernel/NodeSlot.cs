@@ -56,6 +56,10 @@ internal sealed class NodeClock(long offset)
     /// <summary>What a right clock shows when the run begins.</summary>
     public long Epoch { get; set; }
 
+    public long DriftPerSecond => _driftPerSecond;
+
+    public long OffsetAt(long now) => At(now) - Epoch - now;
+
     private long At(long now) => Epoch + now + _offset + ((now - _since) * _driftPerSecond / 1_000_000);
 
     /// <summary>What a role reads: true time lies within, as long as the clock is off by no more than the error.</summary>

@@ -15,7 +15,8 @@ internal static class OperationSyntax
         }
 
         var text = parameter.Range is { } range ? Parameter.Integer(parameter.Name, parameter.Summary).Between(range.Least, range.Most)
-            : Parameter.Text(parameter.Name, parameter.Summary, parameter.MaxBytes).OrEmpty();
+            : !parameter.Choices.IsEmpty ? Parameter.Choice(parameter.Name, parameter.Summary, [.. parameter.Choices])
+            : Parameter.Text(parameter.Name, parameter.Summary, parameter.MaxBytes) with { MayBeEmpty = !parameter.RefusesEmpty };
         return !parameter.Optional ? text : place == 0 || parameter.IsPositional ? text.Optional() : text.AsSwitch();
     }
 

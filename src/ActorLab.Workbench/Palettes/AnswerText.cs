@@ -7,6 +7,9 @@ namespace ActorLab.Lab;
 /// <summary>What the console says of a node's answer, whether the node is real or simulated.</summary>
 internal static class AnswerText
 {
+    public const string Resumed = " is running again";
+    public const string NoNodeDown = "no node is down";
+
     /// <summary>Prints the answer to an operation, or throws the sentence with which the node refused it.</summary>
     public static void Show(OutputWriter c, ClusterForm form, OperationKind kind, string node, int status, JsonNode? body, string? sentence)
     {
@@ -38,6 +41,14 @@ internal static class AnswerText
                 throw new CommandFailed(sentence ?? $"{node} answered {status}.");
         }
     }
+
+    /// <summary>Follows the node's name. A simulated node has no process.</summary>
+    public static string Killed(string node, int? process) =>
+        $" was killed{(process is null ? "" : $" (process {process})")}; node start {node} starts it again";
+
+    public static string Paused(string node) => $" is paused; node resume {node} resumes it";
+
+    public static string AlreadyLeads(string node, long term) => $"{node} already leads term {term}";
 
     /// <summary>What to say when it leads; null while no leader of a newer term is known.</summary>
     /// <param name="node">Who stood.</param>

@@ -3,11 +3,42 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>The commands that a <see cref="ClusterForm"/> declares beside its operations. Hosts add handlers.</summary>
+/// <summary>The commands that a <see cref="ClusterForm"/> declares. Hosts add handlers.</summary>
 internal static class FormSyntax
 {
     public const int MaxEntries = 1_000;
     public const int UsualEntries = 20;
+
+    public static readonly TimeSpan UsualLimit = TimeSpan.FromSeconds(5);
+
+    /// <summary>An operation, with <c>--node</c> and <c>--timeout</c> unless it has parameters of those names itself.</summary>
+    public static Command Operation(string palette, OperationKind kind)
+    {
+        var usualNode = kind switch
+        {
+            { AskedOfAll: not null } => "all that it concerns",
+            { IsBalanced: true } => "the next in turn",
+            _ => "the first that takes it (a cluster tries a leader first)",
+        };
+        Parameter[] parameters =
+        [
+            .. kind.Parameters.Select(OperationSyntax.ParameterOf),
+            Parameter.Node("node", $"the node to ask; if omitted, {usualNode}").AsSwitch(),
+            Parameter.Duration("timeout", "how long to wait for an answer").AsSwitch()
+                .Between(TimeSpan.FromMilliseconds(10), TimeSpan.FromMinutes(1)).Or(kind.Limit ?? UsualLimit),
+        ];
+        return new Command(kind.Name, kind.Summary is [var first, .. var rest] ? $"{char.ToUpperInvariant(first)}{rest.TrimEnd('.')}." : "")
+        {
+            Parameters = [.. parameters.DistinctBy(parameter => parameter.Name)],
+            Example = OperationSyntax.ExampleOf(palette, kind),
+        };
+    }
+
+    public static TimeSpan LimitOf(OperationKind kind, CommandContext c) =>
+        kind.Parameters.Any(parameter => parameter.Name == "timeout") ? kind.Limit ?? UsualLimit : c.Duration("timeout");
+
+    public static Command Status(string palette, StatusForm? status = null) =>
+        FaultSyntax.Of($"{palette} status", status?.Summary ?? "Shows where the roles run, and their state.");
 
     public static Command Read(ClusterForm form, Excerpt excerpt) => FaultSyntax.Of(
         $"{form.Name} {excerpt.Name} n1 --limit=10", excerpt.Summary,

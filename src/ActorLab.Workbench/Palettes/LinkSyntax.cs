@@ -7,7 +7,7 @@ namespace ActorLab.Lab;
 /// <summary>A command of <c>link</c> that adds a rule, for real and simulated nodes alike.</summary>
 internal sealed class LinkSyntax(string example, string description, Parameter[] own, Func<CommandContext, LinkRule> make)
 {
-    public static readonly TimeSpan MinDelay = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan MinDelay = TimeSpan.FromMilliseconds(1);
 
     /// <summary>Which messages, how often: the same for all rules.</summary>
     private static readonly IReadOnlyList<Parameter> Common =
@@ -25,12 +25,36 @@ internal sealed class LinkSyntax(string example, string description, Parameter[]
     public static LinkSyntax Drop => new("drop --from=n1 --to=n2 --probability=0.1", "Messages vanish.", [], _ => new LinkRule.Drop());
 
     public static LinkSyntax Delay => new(
-        "delay 50ms --jitter=20ms --message=AppendEntries", "Delays messages without reordering them.",
+        "delay 50ms --jitter=20ms", "Delays messages without reordering them.",
         [
             Parameter.Duration("by", "the delay").Between(MinDelay, LinkRule.LongestDelay),
             Parameter.Duration("jitter", "the maximum random deviation").AsSwitch().Between(TimeSpan.Zero, LinkRule.LongestDelay),
         ],
         c => new LinkRule.Delay { By = c.Duration("by"), Jitter = c.DurationOrNull("jitter") ?? TimeSpan.Zero });
+
+    public static LinkSyntax Duplicate => new("duplicate --probability=0.2", "Messages arrive twice.", [], _ => new LinkRule.Duplicate());
+
+    public static LinkSyntax Reorder => new(
+        "reorder --window=100ms --probability=0.3", "Holds each message for a random time, so that messages overtake each other.",
+        [Parameter.Duration("window", "the longest hold").AsSwitch().Between(MinDelay, LinkRule.LongestDelay).Or("50ms")],
+        c => new LinkRule.Reorder { Within = c.Duration("window") });
+
+    public static LinkSyntax Corrupt => new(
+        "corrupt --to=n1 --probability=0.05",
+        "Bytes of messages change on the way; the receiver's checksum shows it, and the message is dropped.",
+        [], _ => new LinkRule.Corrupt());
+
+    public static LinkSyntax Bandwidth => new(
+        "bandwidth 100000 --from=n1", "Limits the bandwidth of a link.",
+        [Parameter.Integer("bytes", "bytes per second").Between(1, LinkRule.MostBandwidth)],
+        c => new LinkRule.Bandwidth { BytesPerSecond = (int)c.Integer("bytes") });
+
+    public static LinkSyntax[] All => [Drop, Delay, Duplicate, Reorder, Corrupt, Bandwidth];
+
+    public static Command Show => FaultSyntax.Of("link show", "The rules in force and, on a cluster, what the nodes saw them do.");
+
+    public static Column[] Columns =>
+        ["rule", "does", "of", "from", "to", Column.Right("probability"), Column.Right("at most"), Column.Right("seed")];
 
     public static Command Clear => FaultSyntax.Of(
         "link clear l1", "Removes one rule or all; held messages are sent at once.",
@@ -39,6 +63,18 @@ internal sealed class LinkSyntax(string example, string description, Parameter[]
     public static string TooMany => $"{LinkRule.MostRules} rules are in force, and no more are allowed: link clear ID removes one.";
 
     public Command Command => FaultSyntax.Of($"link {example}", description, [.. own, .. Common]);
+
+    public static Cell[] RowOf(LinkRule rule) =>
+    [
+        Cell.Strong(rule.Id),
+        rule.Verb(),
+        $"{rule.Message ?? "messages"}{(rule.Scenario is null ? "" : $" of {rule.Scenario}")}",
+        rule.From?.Name ?? "all",
+        $"{rule.To?.Name ?? "all"}{(rule.BothWays ? " and back" : "")}",
+        rule.Probability.ToString(CultureInfo.InvariantCulture),
+        rule.Limit is { } limit ? limit : "",
+        rule.Seed,
+    ];
 
     public static string Added(LinkRule rule) => $"{rule}, seed {rule.Seed.ToString(CultureInfo.InvariantCulture)}";
 

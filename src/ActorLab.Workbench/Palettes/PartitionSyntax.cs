@@ -15,6 +15,9 @@ internal sealed class PartitionSyntax(
         "partition heal", "Heals all links, or the named ones.",
         Parameter.Text("links", "one-way links separated by commas, such as n1>n2,n2>n1; all if omitted").Optional());
 
+    public static Command Show =>
+        FaultSyntax.Of("partition show", "Shows the requested cuts and, on a cluster, what probes between the nodes observe.");
+
     public Command Command => FaultSyntax.Of($"partition {example}", description, [.. parameters, Add]);
 
     /// <summary>The shapes that involve no chance.</summary>
@@ -22,23 +25,41 @@ internal sealed class PartitionSyntax(
     public static PartitionSyntax[] Fixed(string exampleGroups) =>
     [
         new($"split '{exampleGroups}'", "Splits all nodes into groups that cannot reach each other.",
-            [Parameter.Text("groups", $"groups of nodes: commas inside, bars between, such as {exampleGroups}")],
+            [Parameter.Text("groups", "groups of nodes: commas inside, bars between, such as n1,n2|n3")],
             (c, nodes) =>
             {
                 var groups = LinkText.Groups(c.Text("groups"), nodes);
                 return (LinkText.Show(groups), Partition.Split(nodes, groups));
             }),
-        new("isolate n3", "Cuts nodes off from all others.", [FaultSyntax.Nodes],
+        new("isolate n1", "Cuts nodes off from all others.", [FaultSyntax.Nodes],
             (c, nodes) => (string.Join(",", c.Nodes("nodes")),
                 c.Nodes("nodes").SelectMany(node => Partition.Isolate(nodes, new NodeId(node))).ToSet())),
         new("one-way 'n1>n2'", "Cuts one direction: the first node's messages never reach the second.",
             [Parameter.Text("links", "one-way links separated by commas, such as n1>n2,n3>n2")],
             (c, nodes) => (c.Text("links"), LinkText.Links(c.Text("links"), nodes))),
-        new("bridge n3", "Two halves, and one node that can reach both.", [Parameter.Node("node", "the bridge")],
+        new("bridge n2", "Two halves, and one node that can reach both.", [Parameter.Node("node", "the bridge")],
             (c, nodes) => (c.Node("node"), Partition.Bridge(nodes, new NodeId(c.Node("node"))))),
         new("majority-ring", "Each node hears a majority, and no two hear the same one.", [],
             (_, nodes) => ("", Partition.MajorityRing(nodes))),
     ];
+
+    /// <param name="defaultSeed">Gives the seed of a line that has none.</param>
+    public static PartitionSyntax Random(Func<long> defaultSeed) => new(
+        "random --seed=7", "Cuts random one-way links; the same seed cuts the same links.",
+        [
+            Parameter.Integer("seed", "the seed; chosen and printed if omitted").AsSwitch(),
+            Parameter.Number("share", "the share of one-way links to cut").AsSwitch().Between(0, 1).Or("0.3"),
+        ],
+        (c, nodes) =>
+        {
+            var seed = c.IntegerOrNull("seed") ?? defaultSeed();
+            return ($"--seed={seed}", LinkText.Random(nodes, seed, c.Number("share")));
+        });
+
+    /// <summary>Prints a row for each sender and a column for each receiver.</summary>
+    public static void ShowLinks(CommandContext c, List<string> nodes, Func<string, string, Cell> markOf) => c.Table(
+        ["from \\ to", .. nodes.Select(node => Column.Center(node))],
+        nodes.Select(Cell[] (from) => [Cell.Strong(from), .. nodes.Select(to => markOf(from, to))]));
 
     /// <param name="what">As the user asked it.</param>
     /// <param name="cuts">Directions that are cut.</param>

@@ -16,7 +16,7 @@ internal class AkkaNodePalette(Supervisor supervisor, DataFolder folder, NodeSta
     protected virtual string ClientPort => "etcd";
 
     protected virtual Command Restart =>
-        OnNodes("restart", "Stops nodes gracefully and starts them again.", (c, node) => starter.Start(c, node, Supervisor.Restart));
+        OnNodes(FaultSyntax.GracefulRestart, (c, node) => starter.Start(c, node, Supervisor.Restart));
 
     protected override IEnumerable<Command> OwnCommands =>
     [

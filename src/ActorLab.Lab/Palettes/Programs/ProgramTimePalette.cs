@@ -11,11 +11,11 @@ internal sealed class ProgramTimePalette(LivePrograms bin, LabTime labTime, Node
 {
     public Palette Palette => new(Name, $"Slow motion, pause and single steps. {LivePrograms.RealTimers}",
     [
-        SlowCommand("Lets messages between nodes take so many times longer than about 15 ms."),
-        PauseCommand("Keeps all messages between nodes in flight. The programs' timers go on."),
-        StepCommand("Pauses, and then delivers the next message."),
+        SlowCommand with { Description = "Lets messages between nodes take so many times longer than about 15 ms." },
+        PauseCommand with { Description = "Keeps all messages between nodes in flight. The programs' timers go on." },
+        StepCommand with { Description = "Pauses, and then delivers the next message." },
         .. MessageCommands,
-        ShowCommand("Lists the messages in flight."),
+        ShowCommand with { Description = "Lists the messages in flight." },
         ResumeCommand,
     ]);
 

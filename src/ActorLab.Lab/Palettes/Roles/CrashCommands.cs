@@ -39,7 +39,7 @@ internal sealed class CrashCommands(Supervisor supervisor, NodeSurvey survey, No
         var down = supervisor.Nodes.Where(node => node.Life is NodeLife.Stopped or NodeLife.Failed).Select(node => node.Name).ToList();
         if (down.Count == 0)
         {
-            c.Line("no node is down");
+            c.Line(AnswerText.NoNodeDown);
             return;
         }
 

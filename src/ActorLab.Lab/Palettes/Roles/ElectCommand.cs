@@ -21,7 +21,7 @@ internal sealed class ElectCommand(NodeSurvey survey, NodeClient client)
                 var before = await survey.Leader(scenario.Name, stopped).ConfigureAwait(false);
                 if (before?.Node == node)
                 {
-                    c.Line($"{node} already leads term {before.Term}");
+                    c.Line(AnswerText.AlreadyLeads(node, before.Term));
                     return;
                 }
 

@@ -66,9 +66,8 @@ internal sealed class FormCommands(
                 c.Flag("fresh"), c, stopped)),
         };
 
-    private Command Status(LabScenario scenario, StatusForm status) => new("status", status.Summary)
+    private Command Status(LabScenario scenario, StatusForm status) => FormSyntax.Status(scenario.Name, status) with
     {
-        Example = $"{scenario.Name} status",
         Handler = async (c, stopped) => status.Show(
             c, await survey.Reports(scenario.Name, status.Roles, stopped).ConfigureAwait(false),
             await survey.Leader(scenario.Name, stopped).ConfigureAwait(false)),

@@ -11,41 +11,24 @@ internal sealed class OperationCommands(
     /// <summary>A role cannot be told to take an operation back.</summary>
     private const string GoesOn = "The operation goes on in the lab until it ends, and may still take effect.";
 
-    public Command For(LabScenario scenario, OperationKind kind) => kind.AskedOfAll is { } said
-        ? new(kind.Name, Sentence(kind.Summary))
+    public Command For(LabScenario scenario, OperationKind kind) => FormSyntax.Operation(scenario.Name, kind) with
+    {
+        GoesOn = GoesOn,
+        MayWaitForOthers = kind is { AskedOfAll: null, WaitsFor: not null },
+        Handler = (c, stopped) => kind switch
         {
-            Parameters = [.. kind.Parameters.Select(OperationSyntax.ParameterOf)],
-            Example = OperationSyntax.ExampleOf(scenario.Name, kind),
-            GoesOn = GoesOn,
-            Handler = (c, stopped) => AskAll(scenario, kind, said, c, stopped),
-        }
-        : new(kind.Name, Sentence(kind.Summary))
-        {
-            Parameters =
-            [
-                .. kind.Parameters.Select(OperationSyntax.ParameterOf),
-                Parameter.Node("node", kind.IsBalanced
-                    ? "the node to ask; the next in turn when left out"
-                    : "the node to ask; the leader, or else the first that takes it, when left out").AsSwitch(),
-                Parameter.Duration("timeout", "how long to wait for an answer").AsSwitch()
-                    .Between(OperationsApi.LeastLimit, OperationsApi.MostLimit).Or(kind.Limit ?? KvRequest.DefaultLimit),
-            ],
-            Example = OperationSyntax.ExampleOf(scenario.Name, kind),
-            GoesOn = GoesOn,
-            MayWaitForOthers = kind.WaitsFor is not null,
-            Handler = kind.IsDrawn
-                ? (c, stopped) => diagram.After(() => Operate(scenario, kind, c, stopped), scenario, kind, c, stopped)
-                : (c, stopped) => Operate(scenario, kind, c, stopped),
-        };
-
-    private static string Sentence(string phrase) => $"{char.ToUpperInvariant(phrase[0])}{phrase[1..].TrimEnd('.')}.";
+            { AskedOfAll: { } said } => AskAll(scenario, kind, said, c, stopped),
+            { IsDrawn: true } => diagram.After(() => Operate(scenario, kind, c, stopped), scenario, kind, c, stopped),
+            _ => Operate(scenario, kind, c, stopped),
+        },
+    };
 
     private async Task AskAll(
         LabScenario scenario, OperationKind kind, Func<Map<string, string>, string> said, CommandContext c, CancellationToken stopped)
     {
         var arguments = OperationSyntax.Arguments(kind, c);
         var operation = new UserOperation(scenario, kind, arguments);
-        var hosts = TargetsOf(scenario, kind, arguments);
+        var hosts = TargetsOf(scenario, kind, arguments, arguments.ContainsKey("node") ? null : c.TextOrNull("node"));
         if (hosts.Count == 0)
         {
             throw new CommandFailed($"No node with a {kind.Role} is running: node start starts one.");
@@ -68,7 +51,7 @@ internal sealed class OperationCommands(
         {
             try
             {
-                var (_, status, body) = await sender.Ask(operation, node, kind.Limit ?? KvRequest.DefaultLimit, stopped)
+                var (_, status, body) = await sender.Ask(operation, node, FormSyntax.LimitOf(kind, c), stopped)
                     .ConfigureAwait(false);
                 return (node, status == NodeAnswer.Done ? null : NodeClient.SentenceOf(body) ?? $"it answered {status}");
             }
@@ -79,12 +62,13 @@ internal sealed class OperationCommands(
         }
     }
 
-    private List<string> TargetsOf(LabScenario scenario, OperationKind kind, Dictionary<string, string> arguments)
+    private List<string> TargetsOf(LabScenario scenario, OperationKind kind, Dictionary<string, string> arguments, string? only)
     {
         var hosts = board.HostsOf(scenario.Name, kind.Role);
         try
         {
-            return kind.Targets?.Invoke(arguments.ToMap(pair => pair.Key, pair => pair.Value)) is { } named
+            var targets = only is null ? kind.Targets?.Invoke(arguments.ToMap(pair => pair.Key, pair => pair.Value)) : [new NodeId(only)];
+            return targets is { } named
                 ? [.. named.Select(node => hosts.Contains(node.Name)
                     ? survey.Asked(node.Name)
                     : throw new BadInput($"{scenario.Name} has no {kind.Role} on {node}: choose from {string.Join(", ", hosts)}."))]
@@ -99,7 +83,7 @@ internal sealed class OperationCommands(
     private async Task Operate(LabScenario scenario, OperationKind kind, CommandContext c, CancellationToken stopped)
     {
         var arguments = OperationSyntax.Arguments(kind, c);
-        var limit = c.Duration("timeout");
+        var limit = FormSyntax.LimitOf(kind, c);
         var operation = new UserOperation(scenario, kind, arguments) { Waiting = c.Progress };
         var answering = kind.IsBalanced ? front.Ask(scenario, kind, arguments, c.NodeOrNull("node"), limit, stopped)
             : c.NodeOrNull("node") is { } named ? sender.Ask(operation, survey.Asked(named), limit, stopped)

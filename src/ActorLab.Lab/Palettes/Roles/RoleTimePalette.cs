@@ -10,20 +10,12 @@ internal sealed class RoleTimePalette(ScenarioBoard board, LabTime labTime, Node
 {
     public Palette Palette => new(Name, "A scenario's time: slow motion, pause and single steps, on the real processes.",
     [
-        SlowCommand("Lets timers, clocks, messages and time limits run so many times slower."),
-        PauseCommand("Stops time. Messages stay in flight, and timers stay as they are."),
-        StepCommand("Pauses, and then delivers the next message or fires the next timer."),
-        Of("until", "Lets time run to the next highlight, or until a kind of message is sent, and pauses there.", "election", Until,
-            Parameter.Text("moment", $"election, decision, cut, {TimeGoal.AnyHighlight} for any of them, or the name of a message", 100),
-            Parameter.Integer("slow", "how many times slower time runs until then").AsSwitch().Between(1, MaxSlow),
-            Parameter.Flag("or-past", "if you have stepped over such a moment since the last time until, show that one instead"),
-            Parameter.Duration("timeout", "how long to wait, in real time").AsSwitch()
-                .Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromHours(1)).Or(TimeSpan.FromSeconds(60))) with
-        {
-            GoesOn = "Time still runs to that moment: time pause stops it now.",
-        },
+        SlowCommand,
+        PauseCommand,
+        StepCommand,
+        TimeSyntax.Until with { Handler = Until, GoesOn = "Time still runs to that moment: time pause stops it now." },
         .. MessageCommands,
-        ShowCommand("Lists the messages in flight and the armed timers."),
+        ShowCommand,
         ResumeCommand,
     ]);
 

@@ -52,9 +52,8 @@ internal sealed class ScenarioPalette(NodeSurvey survey, NodeClient client, Scen
     ]);
 
     /// <summary>What roles say of themselves.</summary>
-    public Command Status(LabScenario scenario) => new("status", "Shows where the roles run, and their state.")
+    public Command Status(LabScenario scenario) => FormSyntax.Status(scenario.Name) with
     {
-        Example = $"{scenario.Name} status",
         Handler = (c, stopped) => Show(scenario.Name, c, stopped),
     };
 
