@@ -15,4 +15,19 @@ internal static class BuiltSite
         SiteMaker.Make(new Inputs(Path.Combine(Repository.Root, "src", "ActorLab.Site", Output)), isPublished: false);
 
     public static JsonNode Json(string path) => JsonNode.Parse(Site.Read(path))!;
+
+    /// <summary>The scenarios that the front page's topics open in the simulator.</summary>
+    public static TheoryData<string> WatchedTopics()
+    {
+        var gallery = Json("gallery.json");
+        var steered = gallery.List("models").Where(model => !model!.Flag("hasRoles")).Select(model => model!.Text("name"));
+        var topics = gallery.List("chapters").SelectMany(chapter => chapter!.List("topics"));
+        return [.. topics.Select(topic => topic!.Text("opens")).Except(steered)];
+    }
+
+    /// <summary>The saved run that a scenario's bare name opens, as <c>links.js</c> has it.</summary>
+    public static JsonObject FirstRunOf(string scenario) =>
+        Json("gallery.json").List("algorithms").FirstOrDefault(entry => $"{entry!["scenarios"]![0]}" == scenario) is { } algorithm
+            ? Openings.FirstRunOf(algorithm)
+            : new JsonObject { ["setup"] = new JsonObject { ["name"] = scenario } };
 }

@@ -9,25 +9,72 @@ public sealed class FrontPageTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
+    /// <summary>By scenario, patterns for the captions that show its idea, in their order.</summary>
+    private static readonly Dictionary<string, string[]> Ideas = new()
+    {
+        ["raft"] = ["election timer expires: starts an election", "leads term 1", "is committed"],
+        ["paxos"] = ["n1/proposer is asked", "n2/proposer is asked", "is chosen"],
+        ["chain"] = ["mines block 1", "mines block 1", "mines block 2"],
+        ["snapshot"] = [@"#1: \d+ in accounts, [1-9] in flight"],
+        ["generals"] = ["lies to", "obeys"],
+        ["multi-paxos"] = ["leads ballot", "as chosen"],
+        ["three-phase"] = ["is prepared to commit", "decides to commit"],
+        ["pbft"] = ["answers its user"],
+        ["termination"] = ["detects the end"],
+        ["lai-yang"] = ["[1-9] in flight"],
+        ["web"] = ["forwards to n2", "node kill n2", "retries on", "after 1 retry"],
+        ["tx"] = ["has prepared", "decides to commit", "answers its user: committed"],
+        ["lamport"] = ["stamped 1; its clock is now 2", "enters the critical section"],
+        ["first-come"] = ["decides", "node kill n1(?!.*decides)"],
+        ["quorum"] = ["isolate n3", "is on n1, n2", "No quorum", "partition heal", "answers its user: blue"],
+        ["crdt"] = ["add cart bread", "add cart eggs", "(its set is .bread, eggs.*){3}"],
+        ["commit"] = ["votes Yes", "node kill n1", "can only ask and wait"],
+        ["lying-raft"] = ["leads term 1", "lies to", "first violation"],
+        ["stake"] = ["as justified", "finalizes 1"],
+        ["double-spend"] = ["confirmations 2", "the attacker gave up"],
+        ["truetime"] = ["outvotes the master", "±"],
+        ["commit-wait"] = ["is asked: commit", "wait timer expires: answers its user: committed at"],
+        ["hybrid"] = ["sent at .([0-9.]+) ms, 0., received by n2 at .\\1 ms, 1"],
+        ["two-generals"] = ["acknowledgement 1", "the commander attacks", "stays in camp"],
+        ["broadcasts"] = ["send answer", "n3/process gets Data from n2: holds back", "delivers .question. .n1#1.; delivers .answer"],
+        ["king"] = ["its value is 0", "(decides 0.*){3}"],
+        ["shared-coin"] = ["(the shared coin shows 0.*){4}"],
+        ["primary-backup"] = ["node kill n1", "takes n1 for dead", "arbiter gets Claim", "n2 is primary"],
+        ["chain-replication"] = ["n1/server gets Request", "n2/server gets Update", "n3/server gets Update", "Reply from n3"],
+        ["sessions"] = ["put x blue", "n2 is behind the session", "answers its user: blue"],
+        ["spanner"] = ["g2 gets Mail", "has prepared", "commit-wait", "answers its user: committed"],
+        ["ben-or"] = ["of round 2", "decides"],
+        ["mutex"] = ["defers its reply", "enters the critical section", "enters the critical section"],
+        ["lease"] = ["n3 holds the lock with token 2", "has rejected token 1 of n2"],
+        ["rotating-coordinator"] = ["suspicion timer expires", "is in round 2", "decides"],
+        ["wait-for-all"] = ["^(?!.*decides)", "has . from n1"],
+        ["tickets"] = ["gives a to n1", "starts dispenser:a", "answers its user: 1"],
+        ["ping-pong"] = ["gets Ping", "gets Pong", "has counted to 2"],
+    };
+
     private readonly JsonNode _gallery = BuiltSite.Json("gallery.json");
 
     [Theory]
-    [InlineData("raft", "election timer expires: starts an election", "leads term 1", "is committed")]
-    [InlineData("paxos", "n1/proposer is asked", "n2/proposer is asked", "is chosen")]
-    [InlineData("chain", "mines block 1", "mines block 1", "mines block 2")]
-    [InlineData("snapshot", @"#1: \d+ in accounts, [1-9] in flight")]
-    [InlineData("generals", "lies to", "obeys")]
-    [InlineData("multi-paxos", "leads ballot", "as chosen")]
-    [InlineData("three-phase", "is prepared to commit", "decides to commit")]
-    [InlineData("pbft", "answers its user")]
-    [InlineData("termination", "detects the end")]
-    [InlineData("lai-yang", "[1-9] in flight")]
-    public void A_first_run_shows_its_idea_within_15_seconds(string algorithm, params string[] events) =>
-        Assert.Matches(new Regex(string.Join(".*", events), RegexOptions.Singleline), string.Join('\n', FirstSteps(algorithm)));
+    [MemberData(nameof(BuiltSite.WatchedTopics), MemberType = typeof(BuiltSite))]
+    public void A_first_run_shows_its_idea_within_15_seconds(string scenario)
+    {
+        var idea = string.Join(".*", Assert.Contains(scenario, Ideas));
+        var captions = string.Join('\n', FirstSteps(scenario));
+        Assert.True(Regex.IsMatch(captions, idea, RegexOptions.Singleline), $"{idea} is not in:\n{captions}");
+    }
+
+    [Theory]
+    [MemberData(nameof(BuiltSite.WatchedTopics), MemberType = typeof(BuiltSite))]
+    public void A_first_run_has_at_most_twelve_actors(string scenario) =>
+        Assert.InRange(FirstRun(scenario).Scenario.List("parts").Sum(part => part!.List("actors").Count), 2, 12);
 
     [Fact]
-    public void Raft_opens_without_pre_votes_or_leases() =>
-        Assert.DoesNotMatch("PreVote|thesis|lease", string.Join('\n', FirstSteps("raft")));
+    public void Raft_opens_without_pre_votes_leases_or_sessions()
+    {
+        Assert.DoesNotMatch("PreVote|thesis|lease|[Ss]ession", string.Join('\n', FirstSteps("raft")));
+        var led = FirstRun("raft").Until(page => page.Frame.Number("now") > 200_000);
+        Assert.DoesNotContain("\"lease\"", led.Scenario.ToJsonString(), StringComparison.Ordinal);
+    }
 
     [Fact]
     public void The_first_snapshot_is_the_one_that_catches_money() =>
@@ -54,15 +101,21 @@ public sealed class FrontPageTests
         return drawing + TimeSpan.FromMilliseconds(Math.Min(0.7 * gapMicros, 1100) / (isRoutine ? 5 : 1));
     }
 
-    private List<string> FirstSteps(string algorithm)
+    private static Page FirstRun(string scenario) => new Page().Do("open", ("saved", BuiltSite.FirstRunOf(scenario)));
+
+    private static string CaptionOf(JsonNode? step) => $"{step!["label"]} {step["turn"]!["what"]}: {step["turn"]!["why"]}";
+
+    /// <summary>The captions that a reader sees appear, and the run's ending. Steps before the first picture do not count.</summary>
+    private static List<string> FirstSteps(string scenario)
     {
-        var page = new Page().Open(Openings.SetupOf(_gallery.List("algorithms").Single(entry => entry!.Text("name") == algorithm)!));
+        var page = FirstRun(scenario);
+        var earlier = page.Scenario["time"]!.List("steps").Select(CaptionOf).ToList();
         var shown = new List<string>();
         var elapsed = TimeSpan.Zero;
         while (elapsed < Patience)
         {
             var steps = page.Scenario["time"]!.List("steps");
-            shown.AddRange(steps.Select(step => $"{step!["label"]} {step["turn"]!["what"]}: {step["turn"]!["why"]}"));
+            shown.AddRange(steps.Select(CaptionOf).Append(page.Ending ?? ""));
             if (page.Play.Number("nextDue") is not { } due)
             {
                 break;
@@ -72,6 +125,6 @@ public sealed class FrontPageTests
             page.Do("next");
         }
 
-        return [.. shown.Distinct()];
+        return [.. shown.Except(earlier)];
     }
 }

@@ -75,7 +75,11 @@ internal static class BroadcastFigures
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {
-        BroadcastState { Disk: var disk } => [$"has {Counted.Of(disk.Owed.Values.Sum(owed => owed.Count), "unacknowledged packet")}"],
+        BroadcastState { Disk: var disk } =>
+        [
+            .. HeldBy(disk).Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(held => $"holds back {held}"),
+            $"has {Counted.Of(disk.Owed.Values.Sum(owed => owed.Count), "unacknowledged packet")}",
+        ],
         _ => [],
     };
 }

@@ -51,7 +51,11 @@ internal static class LeaseFigures
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {
-        FileState { Disk.Content: { } content } => [$"the file has the write of {content.Writer}, with token {content.Write.Token}"],
+        FileState { Disk: { Content: { } content } disk } =>
+        [
+            $"the file has the write of {content.Writer}, with token {content.Write.Token}",
+            disk.Recent is [.., { IsAccepted: false } last] ? $"has rejected token {last.Write.Token} of {last.Writer}" : null,
+        ],
         SingleStoreState store => FactsOf(store.Disk),
         LockClientState client => FactsOf(client.Known).Select(fact => $"has heard that {fact}"),
         LockRecord record => [record.Holder is { } holder ? $"{holder} holds the lock with token {record.Token}" : "the lock is free"],

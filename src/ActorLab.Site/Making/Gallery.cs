@@ -6,7 +6,10 @@ namespace ActorLab.Playground;
 /// <summary>The list of all that can be played, which the page shows before the engine has loaded, and the source of each.</summary>
 internal sealed class Gallery(Inputs inputs, StaticSite site, AlgorithmSet algorithms, bool isPublished)
 {
-    /// <summary>The front page's topics, in the course's order. A topic may choose the values and the seed of its first run.</summary>
+    /// <summary>
+    /// The front page's topics, in the course's order. A topic may choose the values, seed and users of its first run, and give it moves
+    /// as a link does. The run then starts after its last move, or at the moment numbered "at".
+    /// </summary>
     private readonly JsonArray _chapters =
         JsonNode.Parse(File.ReadAllText(inputs.InRepository("src/ActorLab.Site/Making/topics.json")))!.AsArray();
 
@@ -107,6 +110,9 @@ internal sealed class Gallery(Inputs inputs, StaticSite site, AlgorithmSet algor
             ["scenarios"] = NamesOf(algorithm).ToJson(),
             ["values"] = new JsonObject(values.Select(pair => KeyValuePair.Create(pair.Key, (JsonNode?)pair.Value))),
             ["seed"] = topic?.Number("seed") ?? 1,
+            ["users"] = topic?["users"]?.DeepClone(),
+            ["moves"] = topic?["moves"]?.DeepClone(),
+            ["at"] = topic?["at"]?.DeepClone(),
             ["nodes"] = scenario?.Nodes.Count ?? 0,
             ["role"] = scenario?.Placements.Select(placement => placement.Role.RoleType)
                 .FirstOrDefault(role => role.Namespace == holder.Namespace)?.Name.Split('`')[0],

@@ -14,12 +14,12 @@ internal static class Openings
         var use = $$"""{"do": "use", "holders": {{gallery["holders"]}} }""";
         foreach (var algorithm in gallery.List("algorithms").Where(one => one!.Count("nodes") > 0))
         {
-            var setup = SetupOf(algorithm!);
+            var saved = FirstRunOf(algorithm!);
             site.Add($"openings/{algorithm!.Text("name")}.pack", () =>
             {
                 var engine = new Engine(inputs.Read, _ => { });
                 engine.Ask(use);
-                var first = engine.Ask($$"""{"do": "open", "saved": {"setup": {{setup}} } }""");
+                var first = engine.Ask($$"""{"do": "open", "saved": {{saved}} }""");
                 var frames = Enumerable.Range(1, MaxFrames - 1).Select(_ => engine.Ask("""{"do": "next"}""")).Prepend(first).Distinct();
                 return Packed($"[{string.Join(',', frames)}]");
             });
@@ -28,11 +28,17 @@ internal static class Openings
 
     /// <summary>The run that an algorithm's bare name opens.</summary>
     /// <param name="algorithm">Its entry in the gallery.</param>
-    public static JsonObject SetupOf(JsonNode algorithm) => new()
+    public static JsonObject FirstRunOf(JsonNode algorithm) => new()
     {
-        ["name"] = algorithm["scenarios"]![0]!.DeepClone(),
-        ["values"] = algorithm["values"]!.DeepClone(),
-        ["seed"] = algorithm["seed"]!.DeepClone(),
+        ["setup"] = new JsonObject
+        {
+            ["name"] = algorithm["scenarios"]![0]!.DeepClone(),
+            ["values"] = algorithm["values"]!.DeepClone(),
+            ["seed"] = algorithm["seed"]!.DeepClone(),
+            ["users"] = algorithm["users"]?.DeepClone(),
+        },
+        ["branches"] = algorithm["moves"] is { } moves ? new JsonArray(moves.DeepClone()) : null,
+        ["at"] = algorithm["at"]?.DeepClone(),
     };
 
     public static byte[] Packed(string text)

@@ -12,7 +12,7 @@ import { EngineBackend } from "./engine-backend.js";
 import { RunPuzzle } from "./puzzle.js";
 import { openSettings } from "./settings.js";
 import { openShare } from "./share.js";
-import { algorithmOf, puzzleOf } from "./site.js";
+import { algorithmOf, isFirstRun, puzzleOf } from "./site.js";
 import { Valency } from "./valency.js";
 import { RunVariants } from "./variants.js";
 import { Work } from "./work.js";
@@ -115,7 +115,7 @@ export class RunPlayer extends HTMLElement {
       return true;
     }
     if (!saved || !await this.backend.open(saved)) return false;
-    if (!saved.setup.steered && !saved.branches) this.backend.playback.play();
+    if (!saved.setup.steered && (!saved.branches || isFirstRun(saved))) this.backend.playback.play();
     if (valency && saved.setup.steered) this.#valency.turnOn();
     return true;
   }

@@ -79,7 +79,14 @@ export async function puzzleOf(name = "") {
  * @param {import("./types.js").Algorithm} algorithm
  * @returns {import("./types.js").Saved} The run that its bare name opens.
  */
-export const firstRunOf = ({ values, seed, scenarios: [name] }) => ({ setup: { values, seed, name, steered: false } });
+export const firstRunOf = ({ values, seed, users, moves, at, scenarios: [name] }) =>
+  ({ setup: { values, seed, name, steered: false, ...users && { users } }, ...moves && { branches: [moves], at } });
+
+/** @param {import("./types.js").Saved} saved */
+export function isFirstRun(saved) {
+  const algorithm = algorithmOf(saved.setup.name);
+  return algorithm !== undefined && JSON.stringify(saved) === JSON.stringify(firstRunOf(algorithm));
+}
 
 /**
  * @param {import("./types.js").Saved} saved
@@ -87,6 +94,6 @@ export const firstRunOf = ({ values, seed, scenarios: [name] }) => ({ setup: { v
  */
 export async function openingOf(saved) {
   const algorithm = algorithmOf(saved.setup.name);
-  if (!algorithm?.nodes || JSON.stringify(saved) !== JSON.stringify(firstRunOf(algorithm))) return [];
+  if (!algorithm?.nodes || !isFirstRun(saved)) return [];
   return loadPacked(`openings/${algorithm.name}.pack`);
 }

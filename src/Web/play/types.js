@@ -11,7 +11,8 @@
  * @typedef {{name: string, goal: string, property: string, watched: Setup, steered?: Setup, solution?: string[], loopsTo?: number}} Puzzle
  *   The settings in which the simulator and the checker catch a mutant.
  * @typedef {{name: string, summary: string, paper: string, scenarios: string[], values: Record<string, number>, nodes: number, role?: string,
- *   title: string, aliases: string[], seed: number, puzzles: {name: string, goal: string}[]}} Algorithm
+ *   title: string, aliases: string[], seed: number, users?: string, moves?: string[], at?: number,
+ *   puzzles: {name: string, goal: string}[]}} Algorithm
  * @typedef {{name: string, title: string, opens: string, idea: string, lessons?: string[], aliases?: string[]}} Topic
  *   A card of the front page. It `opens` a scenario or a model.
  * @typedef {{name: string, summary: string, paper: string, hasRoles: boolean, isLock: boolean}} Model
