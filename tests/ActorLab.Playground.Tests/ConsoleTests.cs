@@ -41,6 +41,39 @@ public sealed class ConsoleTests
         }
     }
 
+    [Theory]
+    [MemberData(nameof(BuiltSite.WatchedTopics), MemberType = typeof(BuiltSite))]
+    [Trait("Tier", "CI")]
+    public void Every_example_is_accepted_in_a_first_run(string name)
+    {
+        var setup = BuiltSite.FirstRunOf(name)["setup"]!;
+        var refusals = new List<string>();
+
+        // The examples of time need the number of a message that is under way.
+        var palettes = Page.RunOf(setup).Palettes.Palettes.Where(palette => palette.Name != "time");
+        foreach (var command in palettes.SelectMany(palette => palette.Commands))
+        {
+            var error = Record.Exception(() => Answer(Page.RunOf(setup), command.Example, maxMoments: 0));
+            var needsOrder = command.Name == "reorder" && error?.Message.Contains("keep order", StringComparison.Ordinal) == true;
+            if (error is not null && !needsOrder)
+            {
+                refusals.Add($"{command.Example}: {error.Message}");
+            }
+        }
+
+        Assert.True(refusals.Count == 0, string.Join('\n', refusals));
+    }
+
+    [Theory]
+    [InlineData("link duplicate", "link show", "duplicate")]
+    [InlineData("link reorder", "link show", "reorder")]
+    [InlineData("partition random --share 1", "partition show", "cut")]
+    [InlineData("node pause n2", "node list", "paused")]
+    [InlineData("clocks drift n2 200", "clocks skew n2 1s", "gains")]
+    [InlineData("raft status", "live verdict raft", "Log Matching")]
+    public void A_command_shows_what_an_earlier_one_did(string earlier, string line, string said) =>
+        Assert.Contains(said, Answer(Page.Watch("raft").Type(earlier), line), StringComparison.Ordinal);
+
     [Fact]
     public void A_read_shows_what_was_written()
     {
@@ -73,6 +106,10 @@ public sealed class ConsoleTests
     [Theory]
     [InlineData("raft", "raft status", "follower")]
     [InlineData("raft", "raft log n1", Success)]
+    [InlineData("raft", "node list", "running")]
+    [InlineData("raft", "partition show", "ok")]
+    [InlineData("raft", "link show", Success)]
+    [InlineData("raft", "clocks show", "the bound is")]
     [InlineData("crdt", "crdt register show title", "(nothing)")]
     public void Reading_adds_no_move(string name, string line, string said)
     {
@@ -98,7 +135,7 @@ public sealed class ConsoleTests
         Assert.Contains("milk", Answer(page, "crdt set add cart milk"), StringComparison.Ordinal);
         Assert.DoesNotContain("milk", Answer(page, "crdt set show cart --node n2"), StringComparison.Ordinal);
         page.Until(now => Answer(now, "crdt set show cart --node n2").Contains("milk", StringComparison.Ordinal));
-        Assert.Equal("crdt set add needs element.", page.Ask("command", ("line", "crdt set add cart")).Text("error"));
+        Assert.Equal("crdt set add needs element: any text.", page.Ask("command", ("line", "crdt set add cart")).Text("error"));
     }
 
     [Fact]
@@ -118,11 +155,7 @@ public sealed class ConsoleTests
         Assert.All(run.Branch, moment => Assert.Distinct(moment.Scene.Flights.Select(flight => flight.Id)));
     }
 
-    private static WatchedRun Quiet(string name)
-    {
-        var owners = Page.Algorithms.All.Where(algorithm => algorithm.Families.Any(family => family.Name == name));
-        return WatchedRun.Of(new(() => [.. owners]), Setup.Read(Page.With(NoUsers, ("name", name))));
-    }
+    private static WatchedRun Quiet(string name) => Page.RunOf(Page.With(NoUsers, ("name", name)));
 
     /// <summary>Makes no frames, which cost far more than the run.</summary>
     private static Reply Answer(WatchedRun run, string line, int maxMoments)

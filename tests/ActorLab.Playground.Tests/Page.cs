@@ -38,6 +38,13 @@ internal sealed class Page
     /// <inheritdoc cref="Watch" />
     public static Page Steer(string name, string more = "{}") => new Page().Open(With(more, ("name", name), ("steered", true)));
 
+    /// <summary>A run without frames. As in a browser, it knows only its own algorithm.</summary>
+    public static ActorLab.Playground.WatchedRun RunOf(JsonNode setup)
+    {
+        var owners = Algorithms.All.Where(algorithm => algorithm.Families.Any(family => family.Name == setup.Text("name")));
+        return ActorLab.Playground.WatchedRun.Of(new(() => [.. owners]), Setup.Read(setup));
+    }
+
     public static JsonObject With(string json, params (string Name, JsonNode? Value)[] fields)
     {
         var all = JsonNode.Parse(json)!.AsObject();
