@@ -14,7 +14,9 @@ public sealed class SharedCommandTests
     public void An_algorithms_commands_have_the_clusters_definitions(string name)
     {
         var browser = BrowserOf(name).Palettes[0];
-        var onCluster = name switch { "paxos" => "decree", "multi-paxos" => "paxos", _ => browser.Name };
+
+        // A cluster's "paxos" is Multi-Paxos. Its "decree" asks clients, which the simulated "paxos" does not have.
+        var onCluster = name switch { "paxos" => null, "multi-paxos" => "paxos", _ => browser.Name };
         var scenarios = new ScenarioPalette(null!, null!, null!, null!);
         var forms = new FormCommands(
             null!, null!, null!, null!, scenarios, new(null!, null!, null!, null!, null!), new(null!, null!, null!, null!));

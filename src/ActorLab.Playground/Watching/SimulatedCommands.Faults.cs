@@ -70,13 +70,13 @@ internal sealed partial class SimulatedCommands
         }
     }
 
-    private Command OnNodes(Command command, Func<string, string> said, Func<NodeId, FaultAction[]> actionsOn) => Acts(command, (nodes, c) =>
+    private Command OnNodes(Command command, Func<string, string> said, Func<NodeId, FaultAction[]> faults) => Acts(command, (nodes, c) =>
     {
         foreach (var name in c.Nodes("nodes"))
         {
             var node = nodes.Run.Places.NodeAt(new NodeId(name));
             var wasUp = node.IsUp;
-            Array.ForEach(actionsOn(node.Id), nodes.Run.Strike);
+            Array.ForEach(faults(node.Id), nodes.Run.Strike);
             c.Line(Cell.Strong(name), wasUp || node.IsUp ? said(name) : " is down");
         }
     });
