@@ -6,7 +6,7 @@ namespace ActorLab.Lab;
 /// <param name="Verdict">What is known.</param>
 /// <param name="At">When it broke, or up to when it was judged, in microseconds since the Unix epoch; 0 if it never was.</param>
 /// <param name="Sentence">What was false, why it is not judged, or what it was judged on.</param>
-internal sealed record LiveVerdict(string Name, string Claim, RunVerdict Verdict, long At, string Sentence)
+internal sealed record LiveVerdict(string Name, string Claim, RunVerdict Verdict, long At, string Sentence) : IVerdictRow
 {
     private const long MaxLagMicros = 3_000_000;
 

@@ -54,7 +54,7 @@ internal sealed class SimulatedCluster
     public bool IsPaused { get; set; }
 
     /// <summary>The simulator's findings, as a lab has them of real nodes.</summary>
-    public List<LiveVerdict> Verdicts() => _standings.Verdicts(isDisturbed: true);
+    public List<IVerdictRow> Verdicts() => _standings.Verdicts(isDisturbed: true);
 
     public void Wait(TimeSpan time)
     {

@@ -37,11 +37,11 @@ internal sealed class RunStandings(Subject subject, Seq<Property> properties, Si
         return new(() => standings.ConvertAll(standing => standing.Value));
     }
 
-    public List<LiveVerdict> Verdicts(bool isDisturbed) =>
+    public List<IVerdictRow> Verdicts(bool isDisturbed) =>
     [
         .. from standing in Now(hasSteps: true, isDisturbed).Value
            let since = run.Violation is { } violation && violation.Property == standing.Name ? violation.At : TimeSpan.Zero
-           select new LiveVerdict(standing.Name, standing.Claim, standing.Verdict, (long)since.TotalMicroseconds, standing.Sentence),
+           select new Row(standing.Name, standing.Verdict, (long)since.TotalMicroseconds, standing.Sentence),
     ];
 
     private static Standing Judge(Property.OfHistory claim, History history)
@@ -81,4 +81,6 @@ internal sealed class RunStandings(Subject subject, Seq<Property> properties, Si
     };
 
     private string ReasonFor(Property property) => run.Violation?.Property == property.Name ? run.Violation.Reason : property.Claim;
+
+    private sealed record Row(string Name, RunVerdict Verdict, long At, string Sentence) : IVerdictRow;
 }

@@ -32,7 +32,7 @@ internal sealed class SimulatedNodes
     public int LastRule { get; set; }
 
     /// <summary>Judges the run so far.</summary>
-    public Func<List<LiveVerdict>> Verdicts { get; set; } = () => [];
+    public Func<List<IVerdictRow>> Verdicts { get; set; } = () => [];
 
     /// <summary>What <c>clocks drift</c> has set, by node.</summary>
     public Dictionary<string, long> OrderedDrifts { get; } = [];

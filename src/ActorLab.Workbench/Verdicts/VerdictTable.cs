@@ -3,6 +3,19 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
+/// <summary>The verdict on one property.</summary>
+internal interface IVerdictRow
+{
+    string Name { get; }
+
+    RunVerdict Verdict { get; }
+
+    /// <summary>Since when, in microseconds; 0 if no time applies.</summary>
+    long At { get; }
+
+    string Sentence { get; }
+}
+
 /// <summary>What <c>live verdict</c> prints and how it ends, in a lab and in the playground.</summary>
 internal static class VerdictTable
 {
@@ -10,7 +23,7 @@ internal static class VerdictTable
     /// <param name="verdicts">One for each property.</param>
     /// <param name="timeOf">Words the time of a verdict.</param>
     /// <exception cref="CommandFailed">A property is broken or in doubt, or none was judged.</exception>
-    public static void Show(CommandContext c, IReadOnlyList<LiveVerdict> verdicts, Func<long, string> timeOf)
+    public static void Show(CommandContext c, IReadOnlyList<IVerdictRow> verdicts, Func<long, string> timeOf)
     {
         c.Table(["property", "verdict", "why"], verdicts.Select(one => new[] { Cell.Strong(one.Name), WordsOf(one), one.Sentence }));
         c.Conclude(verdicts.Select(one => one.Verdict).Worst().ToWord());
@@ -19,7 +32,7 @@ internal static class VerdictTable
             throw new CommandFailed($"{worst.Name} is {WordsOf(worst).Text}.");
         }
 
-        Cell WordsOf(LiveVerdict verdict) => verdict.Verdict switch
+        Cell WordsOf(IVerdictRow verdict) => verdict.Verdict switch
         {
             RunVerdict.Holds => Cell.Good("holds"),
             RunVerdict.Broken => Cell.Bad($"broken{Since(verdict)}"),
@@ -27,6 +40,6 @@ internal static class VerdictTable
             _ => Cell.Dim("not judged"),
         };
 
-        string Since(LiveVerdict verdict) => verdict.At == 0 ? "" : $" since {timeOf(verdict.At)}";
+        string Since(IVerdictRow verdict) => verdict.At == 0 ? "" : $" since {timeOf(verdict.At)}";
     }
 }
