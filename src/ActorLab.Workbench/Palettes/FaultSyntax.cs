@@ -1,5 +1,4 @@
 using ActorLab.Console;
-using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
