@@ -54,6 +54,17 @@ public sealed class WatchingTests
     }
 
     [Fact]
+    public void A_round_that_waits_for_a_slow_message_takes_few_moments_and_its_link_opens_on_the_same_one()
+    {
+        var page = Page.Watch("three-phase", """{"users": "none"}""").Type("link delay 2s").Type("three-phase transfer a@n1 a@n2 10");
+
+        page.Until(shown => shown.Frame.Number("now") > 4_000_000).Do("back");
+
+        Assert.InRange(page.Play.Count("length") ?? 0, 5, 100);
+        Assert.Equal(page.Scenario.ToJsonString(), new Page().Do("open", ("saved", page.Play["saved"])).Scenario.ToJsonString());
+    }
+
+    [Fact]
     public void Nothing_holds_before_anything_has_happened() => Assert.Empty(Page.Watch("raft").Verdicts("holds"));
 
     [Fact]

@@ -45,8 +45,8 @@ internal sealed class RunFrames(Run run)
         return new PlayFrame(now.Number, run.Branch.Count - 1, SceneFrames.NameOf(run, now), run.BranchNumber, titles, saved)
         {
             Ending = now.Scene.Ending,
-            NextDue = ahead?.Scene.Time ?? (now.Scene.Ending is null ? now.Scene.NextDue : null),
-            NextCommand = run is WatchedRun && ahead is { Move: not WatchedRun.TimePasses } ? WatchedRun.LineOf(ahead.Move) : null,
+            NextDue = ahead?.Scene.Time ?? (now.Scene.Ending is null ? now.Scene.NextChange : null),
+            NextCommand = run is WatchedRun && ahead is not null ? WatchedRun.CommandOf(ahead.Move) : null,
             Waiting = now.Scene.Ending is null ? [.. now.Scene.Waiting.Select(reply => reply.Id)] : [],
             Variables = [.. now.Scene.Variables],
             Lines = [.. LinesAt(now)],

@@ -11,6 +11,9 @@ internal sealed record Scene
     /// <summary>When something next comes due in a watched run; null if nothing will.</summary>
     public long? NextDue { get; init; }
 
+    /// <summary>The same without the timers that only look whether their round can end.</summary>
+    public long? NextChange { get; init; }
+
     public IReadOnlyList<RoleState> States { get; init; } = [];
 
     /// <summary>The variables of a model that has no roles.</summary>

@@ -53,7 +53,11 @@ internal sealed class LiveSimulation
     public void Do(long time, string line)
     {
         RunTo(time);
-        if (line != "")
+        if (line == WatchedRun.RoundWaits)
+        {
+            RunTo(NextDue(skipsWaitingTimers: true) ?? time);
+        }
+        else if (line != "")
         {
             _replies.Add(_commands.Start(_nodes, _commands.WithNode(_nodes, line), $"{++_commandCount}@{time} {line}"));
             RunTo(time);
@@ -80,12 +84,12 @@ internal sealed class LiveSimulation
     {
         var turns = _turns;
         var nodes = _run.Places.Nodes;
-        var next = _run.NextDue() ?? FirstDeadline();
         Scene? scene = null;
         scene = new Scene
         {
             Time = Now,
-            NextDue = _setup.HasEnd || next > End ? Math.Min(next ?? End, End) : next,
+            NextDue = NextDue(skipsWaitingTimers: false),
+            NextChange = NextDue(skipsWaitingTimers: true),
             States = [.. _run.Places.Roles.Where(role => role.State is not null).Select(StateOf)],
             Undone = Undone,
             Down = NodesWhere(nodes, node => !node.IsUp),
@@ -120,7 +124,7 @@ internal sealed class LiveSimulation
             return [];
         }
 
-        List<string> faults = command is not null ? [$"You: {command}"] :
+        List<string> faults = command is not null ? [$"Command: {command}"] :
         [
             .. after.Down.Except(before.Down).Select(node => $"{node} crashes"),
             .. after.Paused.Except(before.Paused).Select(node => $"{node} is paused"),
@@ -141,6 +145,12 @@ internal sealed class LiveSimulation
     /// <summary>It is a moment only if nothing else comes due, so that the moments of a link keep their numbers.</summary>
     private long? FirstDeadline() =>
         _nodes.Waiting.MinBy(reply => reply.Deadline.Ticks)?.Deadline.Ticks / TimeSpan.TicksPerMicrosecond;
+
+    private long? NextDue(bool skipsWaitingTimers)
+    {
+        var next = _run.NextDue(skipsWaitingTimers) ?? FirstDeadline();
+        return _setup.HasEnd || next > End ? Math.Min(next ?? End, End) : next;
+    }
 
     private void RunTo(long time)
     {

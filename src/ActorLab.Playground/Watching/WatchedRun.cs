@@ -11,6 +11,12 @@ internal sealed class WatchedRun : Run
 {
     public const string TimePasses = "";
 
+    /// <summary>
+    /// The line of a move that skips to <see cref="Scene.NextChange"/>. It is a move of its own because links count moments, and a link
+    /// without it has a moment for each time that a round's timer looks again.
+    /// </summary>
+    public const string RoundWaits = "(waits)";
+
     /// <summary>Disks and retries come due without a word, and retries may do so for ever.</summary>
     private const int MaxSilentMoments = 200;
 
@@ -41,8 +47,10 @@ internal sealed class WatchedRun : Run
         return new WatchedRun(setup, new Subject(algorithms, setup.Name, simulator.Scenario), simulator);
     }
 
-    /// <summary>The line of a command's move.</summary>
-    public static string LineOf(string move) => Parse(move).Line;
+    /// <summary>The line of a move; null if it only lets time pass.</summary>
+    public static string? CommandOf(string move) => move != TimePasses && Parse(move).Line is not ("" or RoundWaits) and var line
+        ? line
+        : null;
 
     /// <summary>Answers a line that only reads, without a move. Returns null for other commands.</summary>
     /// <exception cref="BadInput">It is not a command.</exception>
@@ -75,12 +83,12 @@ internal sealed class WatchedRun : Run
             return true;
         }
 
-        if (Now.Scene is { NextDue: null } or { Ending: not null })
+        if (Now.Scene is { NextChange: null } or { Ending: not null })
         {
             return false;
         }
 
-        Take(TimePasses);
+        Take(Now.Scene.NextChange == Now.Scene.NextDue ? TimePasses : MoveOf(Now.Scene.Time, RoundWaits));
         return true;
     }
 
@@ -130,7 +138,7 @@ internal sealed class WatchedRun : Run
         _live = null; // a command that is refused may have done a part of its work
         var lines = RanLines.During(() => live.Do(time, line));
         _live = live;
-        return live.Look(from.Scene, lines, line == "" ? null : line);
+        return live.Look(from.Scene, lines, CommandOf(move));
     }
 
     private static string MoveOf(long time, string line) => string.Create(CultureInfo.InvariantCulture, $"@{time} {line}").TrimEnd();

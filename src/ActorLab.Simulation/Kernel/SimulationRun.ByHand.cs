@@ -48,8 +48,10 @@ public sealed partial class SimulationRun
     }
 
     /// <summary>When something next comes due; null if nothing will. A timer that was cancelled or moved does not count.</summary>
-    internal long? NextDue()
+    /// <param name="skipsWaitingTimers">Whether to leave out the overdue timers of a round that still has messages under way.</param>
+    internal long? NextDue(bool skipsWaitingTimers)
     {
+        var roundWaits = skipsWaitingTimers && _scenario.Timing == Timing.SynchronousRounds && SomethingIsUnderWay;
         var next = long.MaxValue;
         foreach (var (time, occurrence) in _timeline.Pending())
         {
@@ -57,7 +59,7 @@ public sealed partial class SimulationRun
             {
                 next = Math.Min(next, time);
             }
-            else if (timer.IsArmed && timer.Stamp == occurrence.Stamp)
+            else if (timer.IsArmed && timer.Stamp == occurrence.Stamp && !(roundWaits && timer.Deadline <= _timeline.Now))
             {
                 next = Math.Min(next, Math.Max(time, timer.Deadline));
             }

@@ -23,7 +23,7 @@ import { Work } from "./work.js";
  */
 
 const SECONDS_TO_TAKE_OVER = 120;
-const IDLE = "Nothing more will happen by itself. Ask for an operation, restart a node, or go back.";
+const IDLE = "Nothing more will happen by itself. Ask for an operation, start a node, deliver a held message, or go back.";
 const HOW_TO_STEER = "Nothing happens until you choose it. Click a message or an actor, or choose from the list.";
 const HOW_TO_WATCH = "Click an actor or a message. Drag a line between nodes to partition them.";
 const HELP = [

@@ -11,12 +11,7 @@ internal sealed class RoleLivePalette(LiveLab live, NodeSurvey survey, ScenarioB
     [
         Link,
         Close,
-        new Command("verdict", "Judges a scenario's run so far. Fails if a property is broken or could not be judged.")
-        {
-            Parameters = [Scenario],
-            Example = "live verdict raft",
-            Handler = Verdict,
-        },
+        FaultSyntax.Verdict with { Handler = Verdict },
         Load("raft", (scenario, rate) => Live.Loads.Set(PlanOf(scenario), rate, forms.PaletteOf)),
         new Command("break", "Starts a mutant alongside the running scenarios, and provokes it until a property breaks.")
         {
