@@ -22,6 +22,9 @@ internal static class Premises
         nodes > factor * faulty,
         $"it needs {(factor * faulty) + 1} nodes to tolerate {faulty} faulty, and there are {nodes}");
 
-    public static Premise FifoLinks(bool keepOrder) => Premise.OfSetting(
-        "links keep the order of messages", keepOrder, "the links may reorder messages, and it assumes that they do not");
+    public static Premise FifoLinks(bool keepOrder) => new(
+        "links keep the order of messages, and repeat none",
+        (_, faults) => !keepOrder ? "the links may reorder messages, and it assumes that they do not"
+            : faults.RepeatedMessages ? "a message was repeated, and it assumes that none is"
+            : null);
 }

@@ -65,6 +65,17 @@ public sealed class WatchingTests
     }
 
     [Fact]
+    public void A_repeated_marker_is_blamed_on_the_link_and_not_on_the_code()
+    {
+        var page = Page.Watch("snapshot", """{"users": "none"}""").Type("link duplicate --probability 1").Type("snapshot take");
+
+        page.Until(shown => shown.Ending is not null);
+
+        Assert.Empty(page.Broken);
+        Assert.Equal(["The code"], page.Verdicts("notJudged"));
+    }
+
+    [Fact]
     public void Nothing_holds_before_anything_has_happened() => Assert.Empty(Page.Watch("raft").Verdicts("holds"));
 
     [Fact]

@@ -30,6 +30,7 @@ public sealed class Replayed
             WrongClocks = NodesOf(step => step is { Clock: { } clock, Time.TotalMicroseconds: var now }
                 && (now < clock.Earliest || now > clock.Latest)),
             LostMessages = Story.Steps.Any(step => step.Kind == StepKind.Drop),
+            RepeatedMessages = Story.Steps.Any(step => step.Kind == StepKind.Duplicate),
         };
         return InTheEnd(world => violated.HeadlineOfFailure(world, faults));
 

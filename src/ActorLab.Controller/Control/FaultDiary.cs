@@ -48,6 +48,7 @@ internal sealed class FaultDiary(Supervisor supervisor, FaultPlans plans)
                 .Select(clock => clock.Node).ToSet(),
             LostMessages = actions.Exists(action => action is FaultAction.Cut or FaultAction.Flap)
                 || actions.OfType<FaultAction.SetLinks>().SelectMany(links => links.Rules).OfType<LinkRule.Drop>().Any(),
+            RepeatedMessages = actions.OfType<FaultAction.SetLinks>().SelectMany(links => links.Rules).OfType<LinkRule.Duplicate>().Any(),
         };
     }
 

@@ -59,6 +59,9 @@ public sealed record FaultsSoFar
     /// <summary>Whether the network has lost a message. One that found its receiver down does not count.</summary>
     public bool LostMessages { get; init; }
 
+    /// <summary>Whether the network has made a second copy of a message.</summary>
+    public bool RepeatedMessages { get; init; }
+
     /// <summary>Whether a disk has lost a write that it had acknowledged.</summary>
     public bool DisksForgot { get; init; }
 }

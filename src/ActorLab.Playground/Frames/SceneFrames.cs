@@ -71,7 +71,8 @@ internal sealed class SceneFrames(Run run)
     }
 
     private static VerdictFrame VerdictOf(Standing standing, long time) => new(
-        standing.Name, standing.Claim, standing.Holds switch { true => "holds", false => "broken", null => "idle" },
+        standing.Name, standing.Claim,
+        standing switch { { Holds: true } => "holds", { Holds: false } => "broken", { IsInDoubt: true } => "notJudged", _ => "idle" },
         SafeText.Shorten(standing.Sentence, 2 * MaxText), time);
 
     private static TimerFrame TimerOf(RunningTimer timer) => new(timer.Role.ToString(), timer.Name, timer.Due, timer.Length);

@@ -110,7 +110,7 @@ internal sealed record Standing(string Name, string Claim, bool? Holds, string S
     };
 
     /// <summary>Whether there was something to judge, and it could not be judged.</summary>
-    private bool IsInDoubt { get; init; }
+    public bool IsInDoubt { get; private init; }
 
     /// <summary>The same, after the headline that names a false premise, if there is one.</summary>
     public Standing Under(string? headline) => headline is null ? this : this with { Sentence = $"{headline} {Sentence}" };
@@ -124,6 +124,12 @@ internal sealed record Standing(string Name, string Claim, bool? Holds, string S
     public static Standing Broken(Property property, string sentence) => new(property.Name, property.Claim, false, sentence);
 
     public static Standing Failure(string sentence) => new("The code", "No turn throws, or fails an assertion.", false, sentence);
+
+    /// <summary>A role may assert what its links promise. Once they have broken that promise, its failure proves no mistake.</summary>
+    public static Standing Failure(string sentence, Scenario scenario, FaultsSoFar faults) =>
+        faults.RepeatedMessages && scenario is { Network: { FifoPerLink: true, Duplicating: false }, Faults.Duplicates: 0 }
+            ? Failure($"A message was repeated, and it assumes that none is. {sentence}") with { Holds = null, IsInDoubt = true }
+            : Failure(sentence);
 
     public static Standing WithoutEvidence(Property property) => NotJudged(
         property, $"It has nothing to judge yet: there has been no {property.TestedBy?.Noun ?? "step"}.");

@@ -31,7 +31,7 @@ internal sealed class RunStandings(Subject subject, Seq<Property> properties, Si
 
         if (run.Violation is { } violation && properties.All(property => property.Name != violation.Property))
         {
-            standings.Add(new(Standing.Failure(violation.Reason)));
+            standings.Add(new(Standing.Failure(violation.Reason, subject.Scenario!, run.Faults)));
         }
 
         return new(() => standings.ConvertAll(standing => standing.Value));

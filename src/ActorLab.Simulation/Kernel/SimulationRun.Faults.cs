@@ -10,6 +10,7 @@ public sealed partial class SimulationRun
         Stopped = _places.Nodes.Where(node => node.WasStopped).Select(node => node.Id).ToSet(),
         WrongClocks = _places.Nodes.Where(node => node.Clock.HasMissedTrueTime).Select(node => node.Id).ToSet(),
         LostMessages = _counts.Lost + _counts.Corrupted > 0,
+        RepeatedMessages = _counts.Duplicated > 0,
         DisksForgot = _counts.ForgottenWrites > 0,
     };
 

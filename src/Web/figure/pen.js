@@ -85,7 +85,7 @@ export class Pen {
     const lines = text.split("\n");
     if (text) this.#taken.push({ x, y, ...sizeOf(text, 1) });
     return this.#words.appendChild(shape("g", { class: ink },
-      ...lines.map((line, i) => shape("text", { x, y: y + (i - (lines.length - 1) / 2) * LINE + 4.5 }, line))));
+      ...lines.flatMap((line, i) => [shape("text", { x, y: y + (i - (lines.length - 1) / 2) * LINE + 4.5 }, line), " "])));
   }
 
   /**

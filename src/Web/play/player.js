@@ -102,7 +102,8 @@ export class RunPlayer extends HTMLElement {
     const editsCode = needsCompiler || Boolean(resumes && work.isChanged);
     this.#code.setWork(work, saved);
     this.#view.state.figures.wanted = shows?.[0] ?? "";
-    this.#view.state.want(showsFigure ?? (editsCode ? false : undefined));
+    if (showsFigure) this.#view.state.wantIfIllustrated();
+    else this.#view.state.want(showsFigure ?? (editsCode ? false : undefined));
     this.#view.console.clear();
     this.#setPhase(needsCompiler ? "editing" : "loading");
     const codeShown = this.#code.show(editsCode || (folder.kind === "model" && isWide.matches));

@@ -20,6 +20,7 @@ export class RunState extends HTMLElement {
   /** @type {boolean | undefined} */
   #isWanted;
   #isNeeded = false;
+  #wantsFigures = false;
   #backend;
 
   /** @param {import("./backend.js").Backend} backend */
@@ -42,7 +43,14 @@ export class RunState extends HTMLElement {
   /** @param {boolean | undefined} isWanted Without a choice, the run decides. */
   want(isWanted) {
     this.#isWanted = isWanted;
+    this.#wantsFigures = false;
     this.#show();
+  }
+
+  /** Shows the panel of the run that opens next, if that has figures. */
+  wantIfIllustrated() {
+    this.want(undefined);
+    this.#wantsFigures = true;
   }
 
   /** @param {import("../figure/pen.js").Figure[]} figures They stand before the algorithm's own. */
@@ -55,7 +63,7 @@ export class RunState extends HTMLElement {
   #needsPanel() {
     const { scenario, isLive } = this.#backend;
     if (!scenario || !(isLive || scenario.figures?.length)) return false;
-    return !scenario.stage || (scenario.stage.layout === "Automatic" && isWide.matches);
+    return this.#wantsFigures || !scenario.stage || (scenario.stage.layout === "Automatic" && isWide.matches);
   }
 
   #show() {
