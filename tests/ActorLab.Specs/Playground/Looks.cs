@@ -1,6 +1,6 @@
 using ActorLab.Specs.Pages;
+using ActorLab.Specs.Processes;
 using Deque.AxeCore.Commons;
-using Deque.AxeCore.Playwright;
 using Microsoft.Playwright;
 
 namespace ActorLab.Specs.Playground;
@@ -8,6 +8,14 @@ namespace ActorLab.Specs.Playground;
 /// <summary>What must be true of how a page looks.</summary>
 internal static class Looks
 {
+    private const string ThreeFrames = "async () => { for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame); }";
+
+    /// <summary>The only frames are the engines' hidden sandboxes.</summary>
+    private const string SeriousFindings = """
+        async () => (await axe.run({ iframes: false, preload: false })).violations
+          .filter(rule => rule.impact === "serious" || rule.impact === "critical").map(rule => `${rule.id}: ${rule.nodes[0].html}`)
+        """;
+
     private static readonly string Legibility =
         File.ReadAllText(Path.Combine(PageSpecs.Root, "tests", "ActorLab.Specs", "Playground", "legibility.js"));
 
@@ -17,7 +25,7 @@ internal static class Looks
         foreach (var (width, height) in new[] { (390, 844), (1366, 768) })
         {
             await page.SetViewportSizeAsync(width, height);
-            await page.EvaluateAsync("async () => { for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame); }");
+            await page.EvaluateAsync(ThreeFrames).WaitAsync(LabProcess.StartLimit);
             var faults = await page.Locator("body").EvaluateAsync<string[]>(Legibility);
             Assert.True(faults.Length == 0, $"{await page.TitleAsync()} at {width}×{height}: {string.Join("; ", faults)}");
         }
@@ -26,13 +34,16 @@ internal static class Looks
     /// <summary>axe-core finds nothing serious, in dark or light.</summary>
     public static async Task IsAccessible(this IPage page)
     {
+        if (!await page.EvaluateAsync<bool>("'axe' in globalThis"))
+        {
+            await page.EvaluateAsync(new BundledAxeScriptProvider().GetScript());
+        }
+
         foreach (var scheme in new[] { ColorScheme.Dark, ColorScheme.Light })
         {
             await page.EmulateMediaAsync(new() { ColorScheme = scheme });
-            var result = await page.RunAxe(new AxeRunOptions { Iframes = false });
-            var serious = result.Violations.Where(rule => rule.Impact is "serious" or "critical")
-                .Select(rule => $"{rule.Id}: {rule.Nodes[0].Html}").ToList();
-            Assert.True(serious.Count == 0, $"{await page.TitleAsync()}, {scheme}: {string.Join("; ", serious)}");
+            var serious = await page.EvaluateAsync<string[]>(SeriousFindings).WaitAsync(LabProcess.StartLimit);
+            Assert.True(serious.Length == 0, $"{await page.TitleAsync()}, {scheme}: {string.Join("; ", serious)}");
         }
     }
 }

@@ -31,7 +31,7 @@ public sealed class StageSpecs
         await page.Shows(".steered .headline", "3 of 3 up");
         await page.Shows(".steered .done:empty");
         await page.Shows("#second .done", "node kill");
-        await page.Shows("#second run-steps li:first-child", "crashes");
+        await page.Shows("#second run-steps li:first-child", "node kill");
         Assert.Empty(site.Errors);
     }
 
