@@ -104,7 +104,6 @@ export class RunPlayer extends HTMLElement {
     this.#view.state.figures.wanted = shows?.[0] ?? "";
     if (showsFigure) this.#view.state.wantIfIllustrated();
     else this.#view.state.want(showsFigure ?? (editsCode ? false : undefined));
-    this.#view.console.clear();
     this.#setPhase(needsCompiler ? "editing" : "loading");
     const codeShown = this.#code.show(editsCode || (folder.kind === "model" && isWide.matches));
     const [posed] = await Promise.all([puzzleOf(puzzle), needsCompiler && codeShown]);
@@ -133,6 +132,7 @@ export class RunPlayer extends HTMLElement {
     say(this.#ending, play?.ending ?? (!isSteered && play?.nextDue === undefined ? IDLE : ""));
     if (!about) return;
     this.#setPhase("running");
+    this.#view.console.clear();
     this.#view.about.title = about.paper;
     put(this.#view.about, about.givesUp ? [make("b", { class: "bad" }, "Wrong on purpose. It ignores this rule: "), about.givesUp] : about.summary);
     put(this.#how, about.hasRoles && (isSteered ? HOW_TO_STEER : HOW_TO_WATCH));

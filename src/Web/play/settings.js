@@ -1,6 +1,7 @@
 // The parameters and faults of a run.
 import { field, openSheet } from "../base/dialogs.js";
 import { make, put } from "../base/dom.js";
+import { algorithmOf } from "./site.js";
 
 /** @typedef {import("./types.js").Setup} Setup */
 /** @typedef {import("./engine-backend.js").EngineBackend} Backend */
@@ -62,6 +63,12 @@ function setupOf(form, setup, parameters, allowed) {
   return { ...setup, values, world: { ...setup.world, ...Object.fromEntries(raised.map(name => [name, numberOf(name)])) } };
 }
 
+/** @param {Setup} setup A run without users would do nothing, so it gets the commands of its algorithm's first run. */
+function scriptFor({ name, users }) {
+  const first = algorithmOf(name);
+  return users === "none" && first?.users === "none" && first.moves ? { branches: [first.moves], at: 0 } : {};
+}
+
 /** @param {Backend} backend */
 export function openSettings(backend) {
   const { about, saved, notice } = backend;
@@ -78,7 +85,14 @@ export function openSettings(backend) {
     event.preventDefault();
     const changed = setupOf(new FormData(/** @type {HTMLFormElement} */ (event.target)), setup, parameters, allowed);
     const keepsSteps = setup.steered && JSON.stringify(changed.values) === JSON.stringify(setup.values);
-    if (await start(backend, { setup: changed, branches: keepsSteps ? saved?.branches : undefined })) return sheet.close();
+    const next = setup.steered ? { branches: keepsSteps ? saved?.branches : undefined } : scriptFor(changed);
+    if (await start(backend, { setup: changed, ...next })) {
+      if (!setup.steered) {
+        notice.tell(); // Other settings may well end the script early.
+        backend.playback.play();
+      }
+      return sheet.close();
+    }
     put(refusal, notice.sentence);
     notice.tell();
   }

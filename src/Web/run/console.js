@@ -70,7 +70,7 @@ export function promptOf(backend) {
   }
 
   return make("form", { class: "prompt", submit }, make("span", { title: "As in pbm, the lab's console" }, "pbm"), input, examples,
-    make("button", {}, "Run"), button("All…", () => openCommands(backend), { "aria-keyshortcuts": "c" }));
+    make("div", { class: "buttons" }, make("button", {}, "Run"), button("All…", () => openCommands(backend), { "aria-keyshortcuts": "c" })));
 }
 
 customElements.define("run-console", RunConsole);

@@ -8,11 +8,14 @@ import { openDiagram } from "./diagram-dialog.js";
 /** @type {Record<string, string>} The gravest first. */
 const SIGNS = { broken: "✗", notJudged: "?", holds: "✓", idle: "–" };
 
+/** @param {Verdict} verdict If the run has broken an assumption, its first sentence says which. */
+const premiseOf = ({ name, sentence }) => sentence.startsWith(`${name} fails, because `) ? sentence.split(/(?<=\.) /)[0] : "";
+
 /** @type {(gravest: Verdict[], time: string) => string} */
 function headlineOf([first, ...others], time) {
   const count = others.length + 1;
   switch (first?.standing) {
-    case "broken": return count === 1 ? `${first.name} is broken` : `${count} properties are broken`;
+    case "broken": return count === 1 ? premiseOf(first) || `${first.name} is broken` : `${count} properties are broken`;
     case "notJudged": return `${count === 1 ? `${first.name}: not` : "Not"} judged${time && ` since ${time}`}`;
     case "holds": return count === 1 ? "1 property holds" : `${count} properties hold`;
     default: return "Not judged";
@@ -55,8 +58,9 @@ export class RunVerdict extends HTMLElement {
     say(this.#line, `${SIGNS[standing]} ${headlineOf(gravest, time)}`);
     this.#showFindings(verdicts);
     if (!this.#details.open) return;
-    const judged = { broken: `Broken at ${time}.`, holds: `Judged up to ${time}.` }[standing];
-    say(this.#judged, scenario?.verdicts?.length === 0 ? "It has no properties that can be judged here." : judged);
+    const judged = { broken: `Broken at ${time}.`, holds: `Judged up to ${time}.` }[standing] ?? "";
+    const lag = scenario?.stage ? " A step counts once its disk is written." : "";
+    say(this.#judged, scenario?.verdicts?.length === 0 ? "It has no properties that can be judged here." : judged + lag);
     update(this.#properties, verdicts.map(verdict => ({ ...verdict, at: 0 })), () => verdicts.map(entryOf));
   }
 
@@ -65,11 +69,12 @@ export class RunVerdict extends HTMLElement {
     const { isLive, scenario, commands } = this.#backend;
     const hasRoles = Boolean(isLive && scenario?.stage);
     const broken = verdicts.filter(verdict => verdict.standing === "broken");
+    const inHeadline = broken.length === 1 ? premiseOf(broken[0]).length : 0;
     const doubts = new Map(verdicts.filter(verdict => verdict.standing === "notJudged").map(doubt => [doubt.sentence, doubt.needsFreshStart]));
     const restart = () => hasRoles && commands.find("scenario", "start")
       && button("Start afresh…", () => this.dispatchEvent(new CustomEvent("restart", { bubbles: true })));
     update(this.#findings, [broken, ...doubts], () => [
-      broken.map(({ name, sentence }) => make("p", {}, make("b", {}, `${name}: `), sentence, " ",
+      broken.map(({ name, sentence }) => make("p", {}, make("b", {}, `${name}: `), sentence.slice(inHeadline), " ",
         hasRoles && button("Show that moment", () => openDiagram(this.#backend, { property: name }), { class: "primary" }))),
       [...doubts].map(([sentence, needsFreshStart]) => make("p", {}, sentence, " ", needsFreshStart && restart())),
     ]);
