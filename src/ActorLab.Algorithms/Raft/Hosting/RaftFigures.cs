@@ -35,7 +35,7 @@ internal static class RaftFigures
         IsPlumbing = message => message is StoreMessage.FindLeader or StoreMessage.LeaderIs,
     };
 
-    /// <summary>The servers whose disks hold a vote for a candidate, or for a leader that has yet to commit an entry.</summary>
+    /// <summary>In the newest term, the servers whose disks hold a vote for a candidate, or for a leader that has yet to commit.</summary>
     private static IEnumerable<ActorGroup> Votes(RunSoFar run)
     {
         var servers = run.All<RaftState>();
@@ -44,7 +44,7 @@ internal static class RaftFigures
             var term = candidate.CurrentTerm;
             var voters = servers.Where(server => server.State.CurrentTerm == term && server.State.Disk.VotedFor == node)
                 .Select(server => server.Node).ToSet();
-            if (!voters.IsEmpty)
+            if (!voters.IsEmpty && servers.All(server => server.State.CurrentTerm <= term))
             {
                 var label = Quorums.IsMajority(voters, candidate.Voters) ? $"a majority voted for {node}" : $"voted for {node}";
                 yield return new(new(label, Box.InkOf(term)), RaftServer.RoleName, voters);
