@@ -22,10 +22,10 @@ internal static class CrdtOperations
     [
         Of("set", "An ORSet; removing takes out what this replica has seen added.", ["add", "remove"], "cart", [Text("element", "milk")],
             (verb, given) => verb == "add" ? new Add(given("element")) : new Remove(given("element")), value => ListOf(value.Set)),
-        Of("counter", "A PNCounter; add a negative number to subtract.", ["add"], "likes", [Amount(-MaxAdded)],
+        Of("counter", "A PNCounter; add a negative number to subtract.", ["add"], "likes", [Amount],
             (_, given) => new Count(long.Parse(given("by"), CultureInfo.InvariantCulture)), value => value.Counter),
-        Of("gcounter", "A GCounter, which only grows.", ["add"], "visits", [Amount(0)],
-            (_, given) => new Grow(long.Parse(given("by"), CultureInfo.InvariantCulture)), value => value.Grows),
+        Of("gcounter", "A GCounter, which only grows.", ["add"], "visits", [Amount],
+            (_, given) => GrowthBy(long.Parse(given("by"), CultureInfo.InvariantCulture)), value => value.Grows),
         Of("register", "An LWWRegister: the last writer wins.", ["put"], "title", [Text("value", "hello")],
             (_, given) => new Write(given("value")), value => value.Register),
         Of("map", "An LWWDictionary.", ["put", "remove"], "phones", [Text("key", "ann"), Text("value", "123")],
@@ -98,8 +98,10 @@ internal static class CrdtOperations
     private static OperationParameter Text(string name, string example) =>
         new OperationParameter(name, "any text", MaxBytes, Optional: true, Example: example).Positional();
 
-    private static OperationParameter Amount(long min) =>
-        Text("by", "1") with { Summary = "how much", Range = (min, MaxAdded) };
+    private static OperationParameter Amount => Text("by", "1") with { Summary = "how much", Range = (-MaxAdded, MaxAdded) };
+
+    private static Grow GrowthBy(long amount) =>
+        amount >= 0 ? new Grow(amount) : throw new FormatException($"A gcounter only grows, so it cannot add {amount}.");
 
     private static JsonArray ListOf(Set<string> elements) => new([.. elements.Select(element => (JsonNode)element)]);
 
