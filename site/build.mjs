@@ -60,8 +60,8 @@ function refuse(dead) {
  */
 function linkToManual(page) {
   const text = readFileSync(page, "utf8");
-  if (!text.includes("</header>")) throw new Error("The playground's page has no header for the link to the manual.");
-  writeFileSync(page, text.replace("</header>", '  <a id="manual" href="manual/index.html" style="color: inherit">Manual</a>\n</header>'));
+  if (!text.includes("</head>")) throw new Error("The playground's page has no head for the link to the manual.");
+  writeFileSync(page, text.replace("</head>", '<link rel="help" href="manual/index.html">\n</head>'));
 }
 
 await main().catch((error) => {

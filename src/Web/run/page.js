@@ -24,7 +24,9 @@ export class PageNotice extends HTMLElement {
 /** @type {(home: string | undefined, ...children: unknown[]) => HTMLElement} */
 export function headerOf(home, ...children) {
   const icon = make("img", { src: document.querySelector("link[rel=icon]")?.getAttribute("href"), alt: "" });
-  return make("header", {}, make("h1", {}, make("a", { href: home }, icon, "ActorLab")), children);
+  const manual = document.querySelector("link[rel=help]")?.getAttribute("href");
+  return make("header", {}, make("h1", {}, make("a", { href: home }, icon, "ActorLab")), children,
+    manual && make("a", { href: manual }, "Manual"));
 }
 
 /** The buttons in view that have a key. */
