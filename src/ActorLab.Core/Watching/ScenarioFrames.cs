@@ -91,7 +91,11 @@ internal sealed record SampleFrame(string To, string Name, bool IsLost, long Age
 
 /// <summary>What is known of a property. Its standing is <c>holds</c>, <c>broken</c>, <c>notJudged</c> or <c>idle</c>.</summary>
 internal sealed record VerdictFrame(
-    string Name, string Claim, string Standing, string Sentence, long At, string? Verdict = null, bool NeedsFreshStart = false);
+    string Name, string Claim, string Standing, string Sentence, long At, string? Verdict = null, bool NeedsFreshStart = false)
+{
+    /// <summary>The start of the sentence, if that names an assumption which the run has broken. A lab leaves it null.</summary>
+    public string? Headline { get; init; }
+}
 
 /// <param name="Rate">Commands a second.</param>
 /// <param name="Remark">Why some commands are not understood; null if all are.</param>

@@ -73,7 +73,10 @@ internal sealed class SceneFrames(Run run)
     private static VerdictFrame VerdictOf(Standing standing, long time) => new(
         standing.Name, standing.Claim,
         standing switch { { Holds: true } => "holds", { Holds: false } => "broken", { IsInDoubt: true } => "notJudged", _ => "idle" },
-        SafeText.Shorten(standing.Sentence, 2 * MaxText), time);
+        SafeText.Shorten(standing.Sentence, 2 * MaxText), time)
+    {
+        Headline = standing.Headline is { } headline ? SafeText.Shorten(headline, MaxText) : null,
+    };
 
     private static TimerFrame TimerOf(RunningTimer timer) => new(timer.Role.ToString(), timer.Name, timer.Due, timer.Length);
 

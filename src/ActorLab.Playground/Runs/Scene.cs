@@ -112,8 +112,11 @@ internal sealed record Standing(string Name, string Claim, bool? Holds, string S
     /// <summary>Whether there was something to judge, and it could not be judged.</summary>
     public bool IsInDoubt { get; private init; }
 
+    public string? Headline { get; private init; }
+
     /// <summary>The same, after the headline that names a false premise, if there is one.</summary>
-    public Standing Under(string? headline) => headline is null ? this : this with { Sentence = $"{headline} {Sentence}" };
+    public Standing Under(string? headline) =>
+        headline is null ? this : this with { Sentence = $"{headline} {Sentence}", Headline = headline };
 
     public static Standing Held(Property property) => new(property.Name, property.Claim, true, "It has held after every step so far.");
 

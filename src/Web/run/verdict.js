@@ -8,14 +8,11 @@ import { openDiagram } from "./diagram-dialog.js";
 /** @type {Record<string, string>} The gravest first. */
 const SIGNS = { broken: "✗", notJudged: "?", holds: "✓", idle: "–" };
 
-/** @param {Verdict} verdict If the run has broken an assumption, its first sentence says which. */
-const premiseOf = ({ name, sentence }) => sentence.startsWith(`${name} fails, because `) ? sentence.split(/(?<=\.) /)[0] : "";
-
 /** @type {(gravest: Verdict[], time: string) => string} */
 function headlineOf([first, ...others], time) {
   const count = others.length + 1;
   switch (first?.standing) {
-    case "broken": return count === 1 ? premiseOf(first) || `${first.name} is broken` : `${count} properties are broken`;
+    case "broken": return count === 1 ? first.headline ?? `${first.name} is broken` : `${count} properties are broken`;
     case "notJudged": return `${count === 1 ? `${first.name}: not` : "Not"} judged${time && ` since ${time}`}`;
     case "holds": return count === 1 ? "1 property holds" : `${count} properties hold`;
     default: return "Not judged";
@@ -69,7 +66,7 @@ export class RunVerdict extends HTMLElement {
     const { isLive, scenario, commands } = this.#backend;
     const hasRoles = Boolean(isLive && scenario?.stage);
     const broken = verdicts.filter(verdict => verdict.standing === "broken");
-    const inHeadline = broken.length === 1 ? premiseOf(broken[0]).length : 0;
+    const inHeadline = broken.length === 1 ? broken[0].headline?.length ?? 0 : 0;
     const doubts = new Map(verdicts.filter(verdict => verdict.standing === "notJudged").map(doubt => [doubt.sentence, doubt.needsFreshStart]));
     const restart = () => hasRoles && commands.find("scenario", "start")
       && button("Start afresh…", () => this.dispatchEvent(new CustomEvent("restart", { bubbles: true })));

@@ -240,6 +240,8 @@ public sealed class PlaygroundSpecs
             ("#2/abc", "page-notice", "a newer playground"),
             (ServedSite.LinkTo("""{"saved": {"setup": {"name": "<b>x</b>"}}}"""), "page-notice", "nothing called “<b>x</b>”"),
             (ServedSite.LinkTo("""{"saved": {"setup": {"name": "raft", "values": {"servers": 99}}}}"""), "page-notice", "out of range"),
+            (ServedSite.LinkTo("""{"saved": {"setup": {"name": "generals"}, "branches": [["@0 node kill n2", "@9000000"]]}}"""),
+                "run-verdict summary", "IC2 fails, because 2 of 4 generals are faulty"),
             ("#lock-peterson", ".variables", "turn"),
         ];
         foreach (var (link, where, says) in visits)
