@@ -22,8 +22,8 @@
  * @typedef {{name: string, text: string, ink: string}} FieldFrame
  * @typedef {{node: string, caption: string, leads?: number, trouble?: string, rows: RowFrame[], actors?: ActorFrame[], sent: number,
  *   messages: SampleFrame[], highlights: Highlight[], tallies: LiveTally[], isTraitor: boolean}} PartFrame
- * @typedef {{name: string, claim: string, standing: string, sentence: string, at: number, verdict?: string,
- *   needsFreshStart: boolean, headline?: string}} VerdictFrame
+ * @typedef {{name: string, claim: string, standing: string, sentence: string, at: number, verdict?: string, needsFreshStart: boolean,
+ *   headline?: string}} VerdictFrame
  * @typedef {{rate: number, remark?: string}} LoadStatus
  * @typedef {{at: number, node: string, command: string, outcome: "ok" | "failed" | "unknown", answer: string,
  *   millis: number}} LoggedOperation
