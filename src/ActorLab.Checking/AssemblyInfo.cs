@@ -6,3 +6,4 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("lab")]
 [assembly: InternalsVisibleTo("ActorLab.Programs")]
 [assembly: InternalsVisibleTo("ActorLab.Playground")]
+[assembly: InternalsVisibleTo("ActorLab.BrowserCluster")]

@@ -8,3 +8,4 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("ActorLab.Programs")]
 [assembly: InternalsVisibleTo("lab")]
 [assembly: InternalsVisibleTo("ActorLab.Playground")]
+[assembly: InternalsVisibleTo("ActorLab.BrowserCluster")]

@@ -12,4 +12,5 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("ActorLab.Programs")]
 [assembly: InternalsVisibleTo("lab")]
 [assembly: InternalsVisibleTo("ActorLab.Playground")]
+[assembly: InternalsVisibleTo("ActorLab.BrowserCluster")]
 [assembly: InternalsVisibleTo("ActorLab.Site")]

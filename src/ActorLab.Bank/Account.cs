@@ -1,0 +1,28 @@
+using Akka.Actor;
+using Akka.Persistence;
+
+namespace ActorLab.Bank;
+
+/// <summary>A sharded entity. It answers a deposit only once the journal has it, so the balance survives a move to another node.</summary>
+internal sealed class Account : ReceivePersistentActor
+{
+    private long _balance;
+
+    public Account(string accountId)
+    {
+        PersistenceId = $"account-{accountId}";
+
+        Recover<Deposited>(Apply);
+
+        Command<Deposit>(deposit => Persist(new Deposited(deposit.Amount), deposited =>
+        {
+            Apply(deposited);
+            Sender.Tell(new Balance(_balance));
+        }));
+        Command<GetBalance>(_ => Sender.Tell(new Balance(_balance)));
+    }
+
+    public override string PersistenceId { get; }
+
+    private void Apply(Deposited deposited) => _balance += deposited.Amount;
+}

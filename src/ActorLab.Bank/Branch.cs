@@ -1,0 +1,81 @@
+using Akka.Actor;
+using Akka.Cluster.Sharding;
+using Akka.Cluster.Tools.PublishSubscribe;
+using Akka.Cluster.Tools.Singleton;
+using Akka.DistributedData;
+using Akka.Pattern;
+
+namespace ActorLab.Bank;
+
+/// <summary>One node of the bank: it starts the actors, and takes the customers' requests.</summary>
+internal sealed class Branch(ActorSystem system, IActorRef accounts, IActorRef tickets, IActorRef display)
+{
+    private const int Shards = 12;
+
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
+    private static readonly GCounterKey Visits = new("visits");
+
+    private readonly IActorRef _replicator = DistributedData.Get(system).Replicator;
+
+    public static async Task<Branch> Open(ActorSystem system)
+    {
+        var mediator = DistributedPubSub.Get(system).Mediator;
+        var display = system.ActorOf(Props.Create<Display>(mediator), "display");
+        var tickets = StartTickets(system, mediator);
+        var accounts = await StartAccounts(system).ConfigureAwait(false);
+        return new Branch(system, accounts, tickets, display);
+    }
+
+    /// <summary>Returns the new balance.</summary>
+    public async Task<long> Deposit(string accountId, long amount) =>
+        (await accounts.Ask<Balance>(new Deposit(accountId, amount), Patience).ConfigureAwait(false)).Amount;
+
+    public async Task<long> BalanceOf(string accountId) =>
+        (await accounts.Ask<Balance>(new GetBalance(accountId), Patience).ConfigureAwait(false)).Amount;
+
+    public Task<long> TakeTicket() => AskForTicket(tickets, new TakeTicket());
+
+    public Task<long> LastTicket() => AskForTicket(tickets, new GetLastTicket());
+
+    /// <summary>What this node's display shows.</summary>
+    public Task<long> DisplayedTicket() => AskForTicket(display, new GetLastTicket());
+
+    /// <summary>Adds to this node's replica of the counter, so it also works during a partition. Gossip tells the others.</summary>
+    public Task CountVisit()
+    {
+        var self = Akka.Cluster.Cluster.Get(system).SelfUniqueAddress;
+        var update = Dsl.Update(Visits, GCounter.Empty, WriteLocal.Instance, visits => visits.Increment(self));
+        return _replicator.Ask<UpdateSuccess>(update, Patience);
+    }
+
+    /// <summary>The visits that this node knows of.</summary>
+    public async Task<long> KnownVisits()
+    {
+        var answer = await _replicator.Ask<IGetResponse>(Dsl.Get(Visits, ReadLocal.Instance), Patience).ConfigureAwait(false);
+        return answer is GetSuccess found ? (long)found.Get(Visits).Value : 0;
+    }
+
+    private static async Task<long> AskForTicket(IActorRef actor, object question) =>
+        (await actor.Ask<Ticket>(question, Patience).ConfigureAwait(false)).Number;
+
+    /// <summary>A node that lacks the role in the settings of sharding gets a proxy instead of a region.</summary>
+    private static Task<IActorRef> StartAccounts(ActorSystem system) => ClusterSharding.Get(system).StartAsync(
+        "accounts", accountId => Props.Create<Account>(accountId), ClusterShardingSettings.Create(system),
+        HashCodeMessageExtractor.Create(Shards, message => (message as IAccountCommand)?.AccountId));
+
+    private static IActorRef StartTickets(ActorSystem system, IActorRef mediator)
+    {
+        var settings = ClusterSingletonManagerSettings.Create(system);
+        if (settings.Role is null || Akka.Cluster.Cluster.Get(system).SelfRoles.Contains(settings.Role))
+        {
+            // A persistent actor stops when a write fails, and the singleton manager would not start it again.
+            var machine = Props.Create<TicketMachine>(mediator);
+            var supervised = Backoff.OnStop(machine, "machine", TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(10), 0.2, maxNrOfRetries: -1)
+                .WithFinalStopMessage(message => message is TicketMachine.Close);
+            var manager = ClusterSingletonManager.Props(BackoffSupervisor.Props(supervised), new TicketMachine.Close(), settings);
+            system.ActorOf(manager, "tickets");
+        }
+
+        return system.ActorOf(ClusterSingletonProxy.Props("/user/tickets", ClusterSingletonProxySettings.Create(system)), "ticketsProxy");
+    }
+}
