@@ -113,8 +113,9 @@ public static class CommandLine
                 positional.Add(tokens[i]);
                 continue;
             }
-            var (name, value) = SplitSwitch(tokens[i]);
-            var parameter = FindSwitch(palette, command, name, tokens[i]);
+            var (typed, value) = SplitSwitch(tokens[i]);
+            var parameter = FindSwitch(palette, command, typed, tokens[i]);
+            var name = parameter.Name;
             if (value is null && parameter.Kind == ParameterKind.Flag)
             {
                 value = "true";
@@ -169,7 +170,8 @@ public static class CommandLine
     }
 
     private static Parameter FindSwitch(Palette palette, Command command, string name, string token) =>
-        command.Parameters.FirstOrDefault(p => p.Name == name && token.StartsWith("--", StringComparison.Ordinal))
+        command.Parameters.FirstOrDefault(
+            p => token.StartsWith("--", StringComparison.Ordinal) ? p.Name == name : p.ShortSwitch == $"-{name}")
         ?? throw new BadInput(command.Parameters.Count == 0
             ? $"{palette.Name} {command.Name} takes no switches; \"{SafeText.Shorten(token, 60)}\" is one."
             : Suggest.Unknown($"{palette.Name} {command.Name} switch", token.Split('=')[0], command.Parameters.Select(p => "--" + p.Name)));

@@ -85,6 +85,7 @@ public static class ClientJson
             Maximum = json.TryGetProperty("maximum", out var maximum) ? maximum.GetDouble() : null,
             MaxBytes = json.GetProperty("maxBytes").GetInt32(),
             MayBeEmpty = Flag(json, "mayBeEmpty"),
+            ShortSwitch = json.TryGetProperty("shortSwitch", out var shortSwitch) ? shortSwitch.GetString() : null,
         };
 
     private static bool Flag(JsonElement json, string name) => json.TryGetProperty(name, out var flag) && flag.GetBoolean();

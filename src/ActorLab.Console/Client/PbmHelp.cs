@@ -83,7 +83,7 @@ public static class PbmHelp
             [
                 .. command.Parameters.Select(p => new[]
                 {
-                    Cell.Strong(p.Shown), p.Description, TakesOf(p), p.Default ?? (p.Mandatory ? Cell.Warn("must be given") : ""),
+                    Cell.Strong(p.ShortSwitch is null ? p.Shown : $"{p.Shown}, {p.ShortSwitch}"), p.Description, TakesOf(p), p.Default ?? (p.Mandatory ? Cell.Warn("must be given") : ""),
                 }),
             ]);
         }

@@ -71,6 +71,11 @@ public sealed record Parameter(string Name, string Description, ParameterKind Ki
     /// <summary>Whether the text may be empty (<c>""</c>).</summary>
     public bool MayBeEmpty { get; init; }
 
+    /// <summary>Another way to name it, such as <c>-a</c>.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? ShortSwitch { get; init; }
+
     public static Parameter Text(string name, string description, int maxBytes = 4096) =>
         new(name, description, ParameterKind.Text) { MaxBytes = maxBytes };
 
@@ -118,6 +123,9 @@ public sealed record Parameter(string Name, string Description, ParameterKind Ki
     public Parameter Between(TimeSpan minimum, TimeSpan maximum) => Between(minimum.TotalSeconds, maximum.TotalSeconds);
 
     public Parameter OrEmpty() => this with { MayBeEmpty = true };
+
+    /// <summary>Can also be given as a hyphen and this letter, which is how users of Petabridge.Cmd type it.</summary>
+    internal Parameter Short(char letter) => this with { ShortSwitch = $"-{letter}" };
 
     /// <summary>How help and errors write it: <c>--name</c> for a switch, <c>name</c> for the rest.</summary>
     [JsonIgnore]
