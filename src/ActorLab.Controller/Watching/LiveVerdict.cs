@@ -1,3 +1,5 @@
+using ActorLab.Core;
+
 namespace ActorLab.Lab;
 
 /// <summary>What is known of a property on the running cluster.</summary>
@@ -16,6 +18,8 @@ internal sealed record LiveVerdict(string Name, string Claim, RunVerdict Verdict
 
     /// <summary>Whether only a start with empty disks lets it be judged again.</summary>
     public bool NeedsFreshStart { get; init; }
+
+    public VerdictFrame ToFrame() => new(Name, Claim, Standing, Sentence, At, FrameJson.NameOf($"{Verdict}"), NeedsFreshStart);
 
     /// <summary>A verdict that is too old, or that lacks the turns of a node, no longer says that anything holds.</summary>
     /// <param name="now">In microseconds since the Unix epoch.</param>

@@ -21,10 +21,6 @@ internal static class FrameParts
         LastStep = time.LastStep,
     };
 
-    public static VerdictFrame ToFrame(this LiveVerdict verdict) => new(
-        verdict.Name, verdict.Claim, verdict.Standing, verdict.Sentence, verdict.At, FrameJson.NameOf($"{verdict.Verdict}"),
-        verdict.NeedsFreshStart);
-
     public static RowFrame ToFrame(this GlimpseRow row) => new(row.Name, [.. row.Cells], row.First, row.Note, row.ShouldAgree);
 
     public static SampleFrame ToFrame(this SeenMessage seen) =>

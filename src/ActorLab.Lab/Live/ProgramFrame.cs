@@ -52,7 +52,8 @@ internal sealed class ProgramFrame(Supervisor supervisor, LabTime time, LiveLab 
         var (operations, periods) = live.Operations.Read(bin.Name, now);
         return new ScenarioFrame(
             bin.Name, bin.Plan.Parameters, bin.Workload.Promise, "", HasLeaders: false,
-            [.. supervisor.Names.Select(node => PartOf(node, activities[node]))], [.. VerdictsOf(bin).Select(FrameParts.ToFrame)])
+            [.. supervisor.Names.Select(node => PartOf(node, activities[node]))],
+            [.. VerdictsOf(bin).Select(verdict => verdict.ToFrame())])
         {
             SuggestedRate = SuggestedRate,
             Load = live.Loads.Of(bin.Name),

@@ -58,7 +58,7 @@ internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveActors ac
         var soFar = gap is null ? SoFar(plan, frame) : null;
         return new ScenarioFrame(
             plan.Name, plan.Parameters, form.Summary, form.Live.Legend, form.Leading is not null,
-            [.. parts], live.Verdicts(plan, now, gap)?.Select(FrameParts.ToFrame).ToArray())
+            [.. parts], live.Verdicts(plan, now, gap)?.Select(verdict => verdict.ToFrame()).ToArray())
         {
             SuggestedRate = live.Loads.CanLoad(plan) ? form.Live.Rate : null,
             Load = live.Loads.Of(plan.Name),

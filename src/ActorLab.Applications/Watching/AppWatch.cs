@@ -1,0 +1,66 @@
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>
+/// What a running application's users get, and its verdicts so far, on any host. The host gives the times, in microseconds, and keeps
+/// other threads out. Neither its memory nor the cost of a call grows with the length of the run.
+/// </summary>
+/// <param name="judges">The host tells them its nodes' events.</param>
+/// <param name="startsEmpty">Whether all counters start at 0, and only the watched requests add to them.</param>
+/// <param name="staleFor">
+/// How long replicas may lag in a calm cluster. Unless that is zero, the host must only read a key that <see cref="IsInDoubt"/>.
+/// </param>
+internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan staleFor = default)
+{
+    private const int MaxText = 160;
+
+    private readonly WholeCluster _cluster = new();
+    private readonly KeptWrites _writes = new(startsEmpty, staleFor);
+
+    public RequestLog Requests { get; } = new();
+
+    /// <inheritdoc cref="KeptWrites.IsInDoubt"/>
+    public bool IsInDoubt(string key) => _writes.IsInDoubt(key);
+
+    public PendingRequest Begin(WatchedRequest request, long now) => _writes.Begin(request, now);
+
+    /// <param name="pending">From <see cref="Begin"/>.</param>
+    /// <param name="now">When it ended.</param>
+    /// <param name="outcome">How it ended.</param>
+    /// <param name="answer">For people: the reply, or why there is none.</param>
+    /// <param name="reply">What a read returned: a <c>long</c> for a counter, and a <c>long[]</c> for a set.</param>
+    public void End(PendingRequest pending, long now, Outcome outcome, string answer, object? reply = null)
+    {
+        var (node, text) = pending.Request;
+        var millis = (now - pending.Began) / 1000.0;
+        Requests.Add(new(now, node, SafeText.Shorten(text, MaxText), outcome, SafeText.Shorten(answer, MaxText), millis), pending.Began);
+        if (outcome == Outcome.Ok)
+        {
+            _writes.Answered(pending, now, reply, _cluster.CalmSince);
+        }
+    }
+
+    /// <summary>To be called about once a second while requests are sent, and before <see cref="Verdicts"/>.</summary>
+    /// <param name="now">The time.</param>
+    /// <param name="views">One for each living process, paused or not.</param>
+    /// <param name="hasFaults">Whether a cut, a pause or another fault acts on those. A node that is down does not count.</param>
+    public void Look(long now, IReadOnlyList<SeenCluster> views, bool hasFaults)
+    {
+        _cluster.Look(now, views, hasFaults);
+        Requests.Advance(now);
+    }
+
+    /// <summary>What was broken once stays broken. The first verdict costs time for each living entity.</summary>
+    public LiveVerdict[] Verdicts(long now)
+    {
+        var instances = judges.JudgeInstances();
+        return
+        [
+            new(instances.Name, SingleInstanceJudge.Claim, instances.Verdict, instances.At ?? now, instances.Sentence),
+            _writes.Verdict(now),
+            _cluster.Verdict,
+        ];
+    }
+}

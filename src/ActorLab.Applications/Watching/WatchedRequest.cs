@@ -1,0 +1,18 @@
+namespace ActorLab.Applications;
+
+/// <summary>A user's request. Unless it has a key, it is counted but not judged.</summary>
+/// <param name="Node">Where it is sent.</param>
+/// <param name="Text">For people, such as <c>add account-3 5</c>.</param>
+internal sealed record WatchedRequest(string Node, string Text)
+{
+    /// <summary>The counter or set that it adds to or reads.</summary>
+    public string? Key { get; init; }
+
+    public bool IsOfSet { get; init; }
+
+    /// <summary>A positive amount, or a new element; null for a read.</summary>
+    public long? Adds { get; init; }
+}
+
+/// <summary>A request that is under way, with its key's <see cref="KeyLedger.Acknowledged"/> at the time when it began.</summary>
+internal sealed record PendingRequest(WatchedRequest Request, long Began, long Acknowledged);
