@@ -22,6 +22,7 @@ internal static class BankSettings
 
     /// <summary>What the actors cannot do without, and the defaults of the modules that they use.</summary>
     public static Config Fallback => ConfigurationFactory.ParseString("""
+        bank.audited-accounts = 0
         akka.actor {
           provider = cluster
           serializers.bank = "ActorLab.Bank.BankSerializer, ActorLab.Bank"

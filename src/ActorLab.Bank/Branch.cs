@@ -23,6 +23,7 @@ internal sealed class Branch(ActorSystem system, IActorRef accounts, IActorRef t
         var display = system.ActorOf(Props.Create<Display>(mediator), "display");
         var tickets = StartTickets(system, mediator);
         var accounts = await StartAccounts(system).ConfigureAwait(false);
+        Auditor.StartIfWanted(system, accounts);
         return new Branch(system, accounts, tickets, display);
     }
 
@@ -33,7 +34,10 @@ internal sealed class Branch(ActorSystem system, IActorRef accounts, IActorRef t
     public async Task<long> BalanceOf(string accountId) =>
         (await accounts.Ask<Balance>(new GetBalance(accountId), Patience).ConfigureAwait(false)).Amount;
 
-    public Task<long> TakeTicket() => AskForTicket(tickets, new TakeTicket());
+    public Task<long> TakeTicket() => TakeTickets(1);
+
+    /// <summary>Takes all or none, and returns the number of the last.</summary>
+    public Task<long> TakeTickets(long count) => AskForTicket(tickets, new TakeTickets(count));
 
     public Task<long> LastTicket() => AskForTicket(tickets, new GetLastTicket());
 

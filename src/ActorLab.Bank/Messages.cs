@@ -17,7 +17,7 @@ internal sealed record Deposited(long Amount) : IBankMessage;
 
 internal sealed record Balance(long Amount) : IBankMessage;
 
-internal sealed record TakeTicket : IBankMessage;
+internal sealed record TakeTickets(long Count) : IBankMessage;
 
 internal sealed record GetLastTicket : IBankMessage;
 

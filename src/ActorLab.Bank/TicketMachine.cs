@@ -15,7 +15,7 @@ internal sealed class TicketMachine : ReceivePersistentActor
     {
         Recover<TicketIssued>(issued => _last = issued.Number);
 
-        Command<TakeTicket>(_ => Persist(new TicketIssued(_last + 1), issued =>
+        Command<TakeTickets>(take => Persist(new TicketIssued(_last + take.Count), issued =>
         {
             _last = issued.Number;
             Sender.Tell(new Ticket(_last));

@@ -89,7 +89,7 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     /// <summary>The same, with each of its paths changed.</summary>
     public AppRequest WithPaths(Func<string, string> change) => this with
     {
-        Apps = [.. Apps.Select(change)],
+        Apps = [.. Apps.Select(app => BuiltInApp.IsNamedBy(app) ? app : change(app))],
         SqlFile = SqlFile is null ? null : change(SqlFile),
         UpgradeFrom = UpgradeFrom is null ? null : change(UpgradeFrom),
     };

@@ -48,6 +48,9 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     /// <summary>Whether Cluster Bootstrap may form its cluster in a simulation.</summary>
     public bool HasDiscovery { get; init; }
 
+    [System.Text.Json.Serialization.JsonIgnore]
+    public bool IsBuiltIn => Description?.EndsWith($"#{BuiltInApp.Type}", StringComparison.Ordinal) == true;
+
     /// <summary>Builds what needs building, and reads the description if there is one.</summary>
     /// <param name="request">What to build.</param>
     /// <param name="nodes">What <c>--nodes</c> says; null if it is not given.</param>
@@ -92,6 +95,11 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
 
         var name = request.TestName ?? described?.Manifest.Type.Split('.', '+')[^1]
             ?? string.Join(" + ", programs.Select(program => Path.GetFileNameWithoutExtension(program.Path)).Distinct());
+        if (described?.Manifest.Type == BuiltInApp.Type)
+        {
+            name = BuiltInApp.Name;
+        }
+
         if (described?.Manifest.NeedsPostgres == true && !request.UsesPostgres)
         {
             throw new BadInput($"{name} {Lab.FaultTable.NeedsOwnPostgres}");
@@ -161,6 +169,20 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     /// <summary>The same programs on fewer nodes.</summary>
     public Application WithFirstNodes(int count) => this with { Nodes = [.. Nodes.Take(count)], Older = Older?.WithFirstNodes(count) };
 
+    /// <summary>With more nodes like its last one.</summary>
+    public Application WithMoreNodes(int count) => this with { Nodes = [.. Nodes, .. Enumerable.Repeat(Nodes[^1], count)] };
+
+    /// <summary>Why a running lab cannot get another node, as a sentence; null if it can.</summary>
+    public string? WhyCannotGrow() => Nodes switch
+    {
+        { Count: >= MaxNodes } => $"A lab has at most {MaxNodes} nodes: node start starts one that is down.",
+        [.., { HasStableIdentity: true }] => $"The description gives n{Nodes.Count} a stable identity, so no node like it is added.",
+
+        // A program may create its actor system anew. Its agent then founds a cluster only if it knows of no other node.
+        [_] when !IsBuiltIn => "A lab with a single node of your application cannot grow: start it with --nodes 2 --without n2.",
+        _ => null,
+    };
+
     public ProgramManifest ProgramOf(string host) => Nodes[Array.IndexOf(Hosts(), Twins.PlaceOf(host))];
 
     /// <summary>See <see cref="AgentConfig.SameProgram"/>.</summary>
@@ -186,6 +208,11 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     /// <summary>A path that exists is taken as it is, whatever letters it has.</summary>
     internal static (string Path, string? Type, int? Count, string[] Roles) Split(string app)
     {
+        if (BuiltInApp.IsNamedBy(app))
+        {
+            return Split(BuiltInApp.Description);
+        }
+
         if (Path.Exists(app) || Spec().Match(app) is not { Success: true, Groups: var parts })
         {
             return (app, null, null, []);

@@ -155,7 +155,7 @@ internal sealed class AppWorkload(Application application) : IWorkload
     };
 
     /// <summary>Sets are sorted, so that equal ones look the same to the runner.</summary>
-    private static Call Read(Address client, WorkloadManifest workload, string key, bool isFinal) =>
+    public static Call Read(Address client, WorkloadManifest workload, string key, bool isFinal) =>
         Plain(client, workload.Name, "read", key) with
         {
             Command = workload.Kind == WorkloadKind.Register

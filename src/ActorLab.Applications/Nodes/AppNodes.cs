@@ -22,7 +22,11 @@ internal sealed class AppNodes(Application application) : INodePrograms
     /// <summary>The lab's own PostgreSQL; null if the run has none.</summary>
     public ProcessDatabase? Database { get; init; }
 
-    public Application Application => application;
+    /// <summary>With the nodes that were added.</summary>
+    public Application Application { get; private set; } = application;
+
+    /// <summary>Whether its journal may have the events of an earlier lab.</summary>
+    public bool MayHaveOldData { get; private set; }
 
     public ProcessOutput Output { get; private set; } = null!;
 
@@ -30,16 +34,21 @@ internal sealed class AppNodes(Application application) : INodePrograms
 
     public string LabId => _folder.Run.LabId;
 
-    public bool KeepsSeeds => application.Request.KeepsSeeds;
+    public bool KeepsSeeds => Application.Request.KeepsSeeds;
 
     public void Join(DataFolder folder, Supervisor supervisor, string? postgres)
     {
         (_folder, _supervisor, _postgres) = (folder, supervisor, postgres);
-        Output = new ProcessOutput(folder, supervisor, application.Nodes.Count);
+        Application = Application.WithMoreNodes(folder.Run.AddedNodes);
+        MayHaveOldData = Application.Request.KeepsJournal || folder.Run.Nodes.Count > 0;
+        Output = new ProcessOutput(folder, supervisor, Application.Nodes.Count);
         Reports.WentOutside += sentence => WentOutside?.Invoke(sentence);
         supervisor.StopLimit = Application.StopLimit;
         supervisor.Ended += (node, _) => Reports.Judges.Ended(node, TraceRing.Now);
     }
+
+    /// <summary>Adds a node that runs what the last one was described to run.</summary>
+    public void Grow() => Application = Application.WithMoreNodes(1);
 
     /// <summary>The node runs this program from its next start on, with the same arguments and roles.</summary>
     /// <inheritdoc cref="RuntimeSettings.Of" path="/exception"/>
@@ -51,7 +60,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
 
     public ProgramManifest ProgramOf(string node)
     {
-        var program = application.ProgramOf(node);
+        var program = Application.ProgramOf(node);
         return program with { Path = _replaced.GetValueOrDefault(node, program.Path) };
     }
 
@@ -70,24 +79,24 @@ internal sealed class AppNodes(Application application) : INodePrograms
             // Only the first seed may found a cluster, and only the lab knows when no node can be in one.
             Seeds = KeepsSeeds ? null : config.MayFoundCluster == true ? [node] : [.. _supervisor.Names.Where(name => name != node)],
             Roles = program.Roles,
-            Size = application.Nodes.Count,
-            HasClaims = program.HasClients && application.Demands.Claims.Length > 0,
-            Settings = new(application.Request.Settings),
+            Size = Application.Nodes.Count,
+            HasClaims = program.HasClients && Application.Demands.Claims.Length > 0,
+            Settings = new(Application.Request.Settings),
             Folder = data,
             Schema = _postgres is null ? null : PostgresStore.SchemaOf(config.LabId, ""),
-            KeepsJournal = application.Request.KeepsJournal,
-            RefusesConnections = application.Request.RefusesConnections,
-            SameProgram = application.NodesLike(node),
+            KeepsJournal = Application.Request.KeepsJournal,
+            RefusesConnections = Application.Request.RefusesConnections,
+            SameProgram = Application.NodesLike(node),
             TokenFile = config.TokenFile,
             ParentPid = config.ParentPid,
             Drivers = Drivers(),
-            Description = application.Description,
+            Description = Application.Description,
             Faults = AppFaults.For(node, _supervisor.Names, plan),
         }));
         var postgres = Database?.AddressFor(node);
-        var variables = application.VariablesOf(node, program).Select(one => KeyValuePair.Create(one.Key, Addressed(one.Value)));
+        var variables = Application.VariablesOf(node, program).Select(one => KeyValuePair.Create(one.Key, Addressed(one.Value)));
         var start = AppBuild.WithAgent(
-            program.Path, Path.Combine(data, node), [.. program.Arguments.Select(Addressed), .. application.Request.Arguments],
+            program.Path, Path.Combine(data, node), [.. program.Arguments.Select(Addressed), .. Application.Request.Arguments],
             [new("ASPNETCORE_URLS", $"http://127.0.0.1:{config.ClientPort}"), .. variables]);
         start.Environment.TryAdd("DOTNET_EnableDiagnostics", "0"); // a killed process would leave the debugger's files behind
         start.Environment[AgentConfig.Variable] = file;
@@ -112,7 +121,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
     {
         var name = $"{Path.GetFileNameWithoutExtension(ProgramOf(node.Name).Path)} does not start as {node.Name}";
         var last = NodeProcess.ReasonIn([.. _supervisor.LastLines(node.Name).Where(line => !LastWords.IsOfStack(line))]).TrimEnd('.');
-        var advice = new StartAdvice(application, node.Name, Output.LastWordsOf(node.Name));
+        var advice = new StartAdvice(Application, node.Name, Output.LastWordsOf(node.Name));
         var trouble = Output.TroubleOf(node.Name);
         if (trouble is not null && Output.IsRefused(node.Name))
         {

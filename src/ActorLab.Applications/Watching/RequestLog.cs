@@ -26,6 +26,11 @@ internal sealed class RequestLog
     /// <summary>In how many seconds of the clock a request began that was lost.</summary>
     public long OutageSeconds { get; private set; }
 
+    /// <summary>The totals as a sentence; null before the first request has ended.</summary>
+    public string? Summary => Answered + Lost == 0
+        ? null
+        : $"{Counted.Of(Answered, "request")} answered and {Lost:N0} lost, with {OutageSeconds:N0} s of outage.";
+
     /// <summary>The newest first.</summary>
     public LoggedOperation[] Last => [.. _last.Reverse()];
 

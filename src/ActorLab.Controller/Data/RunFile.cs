@@ -89,6 +89,11 @@ public sealed record RunFile
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyDictionary<string, long>? Incarnations { get; init; }
 
+    /// <summary>How many nodes <c>node add</c> has given an application, beyond those of <see cref="Shape"/>.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal int AddedNodes { get; init; }
+
     /// <summary>The first file of a new lab.</summary>
     public static RunFile For(LabShape shape) => new() { Lab = Mark, Format = 2, LabId = Guid.NewGuid().ToString("n"), Shape = shape };
 
@@ -100,7 +105,7 @@ public sealed record RunFile
         {
             using var file = new FileStream(Path.Combine(folder, Name), FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
             var read = JsonSerializer.Deserialize<RunFile>(file, Json);
-            return read is { Lab: Mark, Format: 2, Shape: not null, Disks: not null } ? read : null;
+            return read is { Lab: Mark, Format: 2, Shape: not null, Disks: not null, AddedNodes: >= 0 and < 9 } ? read : null;
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException or JsonException or NotSupportedException)
         {

@@ -42,8 +42,8 @@ internal sealed class ClusterStart(
     {
         for (var attempt = 1; ; attempt++)
         {
-            setup.TakePorts(supervisor.Names);
-            folder.Update(run => run with { Nodes = [.. setup.Ports.Values] });
+            setup.TakePorts([.. supervisor.Names.Union(Enumerable.Range(1, options.MayGrowTo).Select(number => $"n{number}"))]);
+            folder.Update(run => run with { Nodes = [.. supervisor.Names.Select(node => setup.Ports[node])] });
             foreach (var node in _wanted)
             {
                 stopped.ThrowIfCancellationRequested();

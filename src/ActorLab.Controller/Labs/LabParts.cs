@@ -39,7 +39,7 @@ internal sealed class LabParts : IAsyncDisposable
         Setup = new NodePreparation(folder, Options, token.File);
         Nodes = new NodeClient(node => Setup.Ports[node].ControlPort, token.Text) { Piped = options.Piped };
         Supervisor = new Supervisor(
-            (names ?? NodeId.Range(options.Shape.Nodes)).Select(id => id.Name),
+            (names ?? NodeId.Range(options.Shape.Nodes + (options.Programs is null ? 0 : folder.Run.AddedNodes))).Select(id => id.Name),
             (node, all) => Setup.Prepare(node, all, Board!.Current, Faults!.Current),
             folder.NodeOutput,
             Limits.EndLimit);

@@ -60,6 +60,9 @@ public sealed record UpOptions
     /// <summary>Null where the nodes run the lab's own program.</summary>
     internal INodePrograms? Programs { get; init; }
 
+    /// <summary>Ports are set aside for this many nodes, so that more can be added; 0 for a lab that cannot grow.</summary>
+    internal int MayGrowTo { get; init; }
+
     /// <summary>Null unless the nodes run a user's program that speaks through its standard input and output.</summary>
     internal IPipedNodes? Piped { get; init; }
 

@@ -17,11 +17,11 @@ internal sealed class CentralLog : IAsyncDisposable
     private readonly Supervisor _supervisor;
     private readonly NodeClient _nodes;
     private readonly ILogger _log;
-    private readonly List<Source> _sources;
     private readonly SemaphoreSlim _reading = new(1);
     private readonly SemaphoreSlim _exporting = new(1);
     private readonly PeriodicTimer _timer = new(PollEvery);
     private readonly Task _polling;
+    private volatile List<Source> _sources;
     private long _count;
     private long _exported;
     private long _exportBegan;
@@ -29,8 +29,11 @@ internal sealed class CentralLog : IAsyncDisposable
     public CentralLog(DataFolder folder, Supervisor supervisor, NodeClient nodes, ILogger log)
     {
         (_folder, _supervisor, _nodes, _log) = (folder, supervisor, nodes, log);
-        _sources = [.. supervisor.Names.Select(node => new Source(node, LogFiles.FolderIn(folder.NodeFolder(node))))];
+        _sources = [.. supervisor.Names.Select(SourceOf)];
+        supervisor.Added += node => _sources = [.. _sources, SourceOf(node)];
         _polling = Poll();
+
+        Source SourceOf(string node) => new(node, LogFiles.FolderIn(folder.NodeFolder(node)));
     }
 
     /// <summary>Null unless a user has named a collector.</summary>

@@ -18,6 +18,8 @@ internal sealed class NodeSlot(string name)
     {
         null => new NodeInfo(name, NodeLife.Stopped, null, null, 0, null),
         { Alive: true, Reachable: false } => new NodeInfo(name, NodeLife.Unreachable, null, null, _starts, null),
+        { Alive: true } p when Starvation is { } starvation =>
+            new NodeInfo(name, NodeLife.Running, p.Pid, p.Started, _starts, null) { StarvedSince = starvation.Since },
         { Alive: true } p => new NodeInfo(name, p.Paused ? NodeLife.Paused : NodeLife.Running, p.Pid, p.Started, _starts, null),
         { } p => Ended(p),
     };
@@ -28,9 +30,13 @@ internal sealed class NodeSlot(string name)
     /// <summary>The number of the last process that must not be started again by itself.</summary>
     public int? RetiredStart { get; set; }
 
+    /// <summary>Null unless the present process is starved.</summary>
+    public Starvation? Starvation { get; set; }
+
     public void Started(INodeProcess process)
     {
         EndsBecause = null;
+        Starvation = null;
         Process = process;
         _starts++;
     }

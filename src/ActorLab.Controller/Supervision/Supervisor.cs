@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Console;
@@ -17,7 +18,7 @@ public sealed partial class Supervisor : IAsyncDisposable
 
     /// <summary>One start at a time: what a node is told depends on who runs already.</summary>
     private readonly SemaphoreSlim _launching = new(1);
-    private readonly IReadOnlyDictionary<string, NodeSlot> _slots;
+    private readonly ConcurrentDictionary<string, NodeSlot> _slots;
     private readonly Func<string, IReadOnlyList<NodeInfo>, ProcessStartInfo> _prepare;
     private readonly Func<string, string> _outputFile;
     private readonly CancellationTokenSource _ending = new();
@@ -31,8 +32,8 @@ public sealed partial class Supervisor : IAsyncDisposable
         TimeSpan stopLimit)
     {
         StopLimit = stopLimit;
-        _slots = nodes.ToDictionary(name => name, name => new NodeSlot(name), StringComparer.Ordinal);
-        Names = [.. _slots.Keys];
+        Names = [.. nodes];
+        _slots = new(Names.ToDictionary(name => name, name => new NodeSlot(name)), StringComparer.Ordinal);
         _prepare = prepare;
         _outputFile = outputFile;
     }
@@ -46,13 +47,16 @@ public sealed partial class Supervisor : IAsyncDisposable
     /// <summary>Told of each end of a process, before its node can be started again; how, as a phrase.</summary>
     public event Action<string, string>? Ended;
 
+    /// <summary>Told of each node that <see cref="Add"/> adds.</summary>
+    internal event Action<string>? Added;
+
     /// <summary>What happened to the processes, of which their own traces know nothing.</summary>
     public NodeLives Lives { get; } = new();
 
     /// <summary>Whether a node that ended by itself is started again.</summary>
     public bool RestartFailed { get; set; }
 
-    public IReadOnlyList<string> Names { get; }
+    public IReadOnlyList<string> Names { get; private set; }
 
     /// <summary>A process that was asked to end is killed after this time.</summary>
     public TimeSpan StopLimit { get; internal set; }
@@ -72,6 +76,14 @@ public sealed partial class Supervisor : IAsyncDisposable
 
     /// <summary>What the node's present or last process printed last, the oldest line first.</summary>
     public IReadOnlyList<string> LastLines(string node) => SlotOf(node).Process?.LastLines ?? [];
+
+    /// <summary>Adds a node without starting it. The caller adds one at a time.</summary>
+    internal void Add(string node)
+    {
+        _slots[node] = new NodeSlot(node);
+        Names = [.. Names, node];
+        Added?.Invoke(node);
+    }
 
     /// <exception cref="CommandFailed">The node runs already, or cannot be started.</exception>
     public Task Start(string node) => Locked(node, async slot =>
@@ -118,6 +130,7 @@ public sealed partial class Supervisor : IAsyncDisposable
 
     public Task Pause(string node) => Locked(node, async slot =>
     {
+        await EndStarvation(slot).ConfigureAwait(false);
         var process = Running(slot);
         if (process.Paused)
         {
@@ -130,6 +143,11 @@ public sealed partial class Supervisor : IAsyncDisposable
 
     public Task Resume(string node) => Locked(node, async slot =>
     {
+        if (await EndStarvation(slot).ConfigureAwait(false))
+        {
+            return;
+        }
+
         var process = Running(slot);
         if (!process.Paused)
         {

@@ -53,7 +53,7 @@ internal static class UpCommand
         var run = Switches.Text(
             "--run",
             $"Scenarios to start, separated by commas, or none: {names}, or one from lab check --list "
-            + $"(as {AlgorithmSet.AsChecked}NAME if the name is taken)",
+            + $"(as {AlgorithmSet.AsChecked}NAME if the name is taken). {BuiltInApp.Name} alone starts a bank on Akka.Cluster, on 3 nodes",
             "NAMES", "raft");
         var command = new Command(
             "up",
@@ -69,9 +69,31 @@ internal static class UpCommand
         command.SetAction(parsed =>
             ProgramSwitches.Read(parsed, [.. NodeId.Range(parsed.GetRequiredValue(Nodes))], [.. ofRoles, Store, Settings, .. AppSwitches.All])
                 is { } program ? UserUp.Run(Read(parsed, UpOptions.Nothing, parsed.GetRequiredValue(Nodes)), program)
+            : RunsBuiltIn(parsed, run) ? Up(parsed, BuiltInRequest(parsed, ofRoles.Except([run, Hocon])))
             : AppSwitches.Read(parsed, parsed.GetRequiredValue(Settings), ofRoles) is { } app ? Up(parsed, app)
             : Up(Read(parsed, parsed.GetRequiredValue(run), parsed.GetRequiredValue(Nodes))));
         return command;
+    }
+
+    /// <exception cref="BadInput">It is named together with scenarios.</exception>
+    private static bool RunsBuiltIn(ParseResult parsed, Option<string> run)
+    {
+        var names = parsed.GetRequiredValue(run).Split(',');
+        if (!names.Contains(BuiltInApp.Name) || parsed.IsGiven(AppSwitches.App))
+        {
+            return false;
+        }
+
+        return names.Length == 1
+            ? true
+            : throw new BadInput($"{BuiltInApp.Name} is an application with nodes of its own: give it as the only name after --run.");
+    }
+
+    /// <summary>The built-in application takes HOCON files as its arguments.</summary>
+    private static AppRequest BuiltInRequest(ParseResult parsed, IEnumerable<Option> ofRoles)
+    {
+        var request = AppSwitches.Read([BuiltInApp.Description], parsed, parsed.GetRequiredValue(Settings), ofRoles);
+        return FileOf(parsed, Hocon) is { } file ? request with { Arguments = [.. request.Arguments, file] } : request;
     }
 
     private static Task<int> Up(UpOptions options) => options.Detach ? Detached.Start(options) : Launcher.Run(options);
@@ -80,7 +102,7 @@ internal static class UpCommand
     private static async Task<int> Up(ParseResult parsed, AppRequest request)
     {
         var nodes = parsed.IsGiven(Nodes) ? parsed.GetRequiredValue(Nodes) : (int?)null;
-        var options = Read(parsed, UpOptions.Nothing, Application.MaxNodes) with { Settings = new Dictionary<string, string>() };
+        var options = Read(parsed, UpOptions.Nothing, Application.MaxNodes) with { Settings = new Dictionary<string, string>(), Hocon = null };
         if (options.Shape.Store == "memory")
         {
             throw new BadInput("An application's journal goes to --store sqlite or postgres: its nodes cannot share a store in memory.");
@@ -98,6 +120,7 @@ internal static class UpCommand
         {
             Shape = options.Shape with { Nodes = application.Nodes.Count },
             Without = NodesOf(parsed.GetRequiredValue(Without), application.Nodes.Count),
+            MayGrowTo = application.WhyCannotGrow() is null ? Application.MaxNodes : 0,
             Programs = new AppNodes(application),
         }).ConfigureAwait(false);
     }

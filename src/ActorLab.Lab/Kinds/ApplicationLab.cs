@@ -4,15 +4,25 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>A lab whose nodes run a user's Akka.NET application, from <c>--app</c>.</summary>
+/// <summary>A lab whose nodes run a user's Akka.NET application, from <c>--app</c>, or the built-in one.</summary>
 internal sealed class ApplicationLab : AkkaLab
 {
     private readonly AppNodes _app;
+    private readonly LiveApp _users;
 
     public ApplicationLab(LabParts parts, AppNodes app)
-        : base(parts, _ => new AppFrame(parts.Supervisor, parts.Survey, parts.Nodes, app)) => _app = app;
+        : this(parts, app, new LiveApp(app, parts.Supervisor, parts.Survey, parts.Nodes, parts.Faults))
+    {
+    }
 
-    public override string Summary => $"{Counted.Of(Parts.Options.Shape.Nodes, "node")}, running {_app.Application.Name}";
+    private ApplicationLab(LabParts parts, AppNodes app, LiveApp users)
+        : base(parts, live => new AppFrame(parts.Supervisor, parts.Survey, parts.Nodes, app, users, live))
+    {
+        _app = app;
+        _users = users;
+    }
+
+    public override string Summary => $"{Counted.Of(_app.Application.Nodes.Count, "node")}, running {_app.Application.Name}";
 
     public override string StatusCommand => "cluster show";
 
@@ -20,14 +30,16 @@ internal sealed class ApplicationLab : AkkaLab
 
     protected override FaultHosts FaultHost => FaultHosts.ApplicationProcesses;
 
+    private NodeAdder Adder => new(_app, Parts.Supervisor, Parts.Setup, Parts.Folder, Parts.Faults, Starter);
+
     public override IReadOnlyList<Palette> Palettes() =>
     [
         ClusterPalette(),
-        new AppNodePalette(_app, Parts.Supervisor, Parts.Folder, Starter, Machines, Parts.Log).Palette,
+        new AppNodePalette(_app, Parts.Supervisor, Parts.Folder, Starter, Adder, Machines, Parts.Log).Palette,
         .. FaultPalettes(ProbeFootnote, linkSummary: "Delay or drop the packets between nodes, Akka's heartbeats included."),
         new JournalPalette(Parts.Supervisor, Parts.Survey, Parts.Faults).Palette,
         new LogPalette(Parts.Logs).Palette,
-        new AppLivePalette(_app.Reports, Live).Palette,
+        new AppLivePalette(_users, Live).Palette,
         .. ActorSystemPalettes(),
     ];
 
@@ -36,7 +48,18 @@ internal sealed class ApplicationLab : AkkaLab
         await launch.OpenConsole().ConfigureAwait(false);
         _app.WentOutside = launch.Warn; // also if the launch fails
         var took = await StartCluster(launch, meanwhile: null, stopped).ConfigureAwait(false);
-        ShowOverrides(launch.View, _app.Reports);
+        await _users.Look(stopped).ConfigureAwait(false);
+        _ = _users.KeepLooking(stopped);
+        if (_app.Application.IsBuiltIn)
+        {
+            await StartLoad(launch.View, stopped).ConfigureAwait(false);
+        }
+        else
+        {
+            ShowOverrides(launch.View, _app.Reports);
+        }
+
+        ShowWarnings(launch.View, _app.Reports);
         _app.Reports.Noted += launch.Warn;
         return took;
     }
@@ -51,6 +74,14 @@ internal sealed class ApplicationLab : AkkaLab
         base.RequirePossible(rule);
     }
 
+    private async Task StartLoad(ILaunchView view, CancellationToken stopped)
+    {
+        await RegionWait.UntilRegistered(Parts.Nodes, Parts.Survey.Running, progress: _ => { }, warn: _ => { }, stopped)
+            .ConfigureAwait(false);
+        Live.Loads.Set(_users.Plan, LiveApp.UsualRate);
+        view.Line($"Customers send {LiveApp.UsualRate} requests a second: live verdict judges them, and live load akka 0 stops them.");
+    }
+
     private static void ShowOverrides(ILaunchView view, AgentReports reports)
     {
         view.Line("The lab overrides these settings of the application, and no others:");
@@ -58,7 +89,10 @@ internal sealed class ApplicationLab : AkkaLab
         {
             view.Line($"  {what}: {how}", Tone.Dim);
         }
+    }
 
+    private static void ShowWarnings(ILaunchView view, AgentReports reports)
+    {
         foreach (var warning in reports.Warnings.Except(reports.Outside).Concat(reports.FirstError is { } error ? [error.Sentence] : []))
         {
             view.Line($"Warning: {warning}", Tone.Warn);

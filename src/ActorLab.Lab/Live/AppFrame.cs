@@ -6,7 +6,8 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>What the live page shows of an application: each node's view of the members, what lives where, and what moved.</summary>
-internal sealed class AppFrame(Supervisor supervisor, NodeSurvey survey, NodeClient client, AppNodes app) : FrameSource
+internal sealed class AppFrame(
+    Supervisor supervisor, NodeSurvey survey, NodeClient client, AppNodes app, LiveApp users, LiveLab live) : FrameSource
 {
     private const int MaxCells = 40;
     private const int MaxNews = 30;
@@ -17,11 +18,7 @@ internal sealed class AppFrame(Supervisor supervisor, NodeSurvey survey, NodeCli
     private readonly Dictionary<(string Kind, string Name), string> _homes = [];
     private readonly Queue<(long At, string Text)> _moves = new();
 
-    public static LiveVerdict VerdictOf(AgentReports reports, long now)
-    {
-        var finding = reports.Judges.JudgeInstances();
-        return new LiveVerdict(finding.Name, SingleInstanceJudge.Claim, finding.Verdict, finding.At ?? now, finding.Sentence);
-    }
+    public override Func<Task<bool>> OwnLoad => users.Operate;
 
     /// <summary>One question to a node at a time, so a slow one holds up no frame.</summary>
     public override IEnumerable<Task> Ask(CancellationToken stopped)
@@ -39,13 +36,18 @@ internal sealed class AppFrame(Supervisor supervisor, NodeSurvey survey, NodeCli
     }
 
     public override Frame Complete(Frame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
-        frame with { Scenarios = [Next(frame.Now, news)], IsApplication = true };
+        frame with { Scenarios = [Next(frame.Now, news)], Bands = [.. frame.Bands, .. Starvations()], IsApplication = true };
 
     public override Task<ActorDetails> Inspect(string? scenario, string actor, CancellationToken stopped) =>
         throw new CommandFailed("The lab cannot read the state of an application's actors.");
 
     public override Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped) =>
         throw new CommandFailed("An application has no diagram.");
+
+    private IEnumerable<FaultBand> Starvations() =>
+        from node in supervisor.Nodes
+        where node.StarvedSince is not null
+        select new FaultBand(node.StarvedSince!.Value, null, $"{node.Name} starved");
 
     private ScenarioFrame Next(long now, OutputWriter news)
     {
@@ -66,7 +68,13 @@ internal sealed class AppFrame(Supervisor supervisor, NodeSurvey survey, NodeCli
             "A dashed member is unreachable from that node. A shard shows its number of entities in brackets.",
             HasLeaders: false,
             [.. supervisor.Names.Where(_seen.ContainsKey).Select(node => PartOf(node, arrivals[node]))],
-            [VerdictOf(app.Reports, now).ToFrame()]);
+            [.. users.Verdicts().Select(verdict => verdict.ToFrame())])
+        {
+            SuggestedRate = users.CanLoad ? LiveApp.UsualRate : null,
+            Load = live.Loads.Of(users.Plan.Name),
+            Operations = users.Read(requests => requests.Last),
+            Periods = users.Read(requests => requests.Periods),
+        };
     }
 
     private static IEnumerable<(string Kind, string Name)> ResidentsOf(Agent.Placement placement) => placement.Singletons

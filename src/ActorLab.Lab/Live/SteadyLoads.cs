@@ -84,7 +84,7 @@ internal sealed class SteadyLoads(
                 : users.Clients?.Operator(users: 1, ended) ?? Typist(users, load, paletteOf!);
             var between = TimeSpan.FromSeconds(1) / load.Status.Rate;
             await pace.Drive(
-                async _ => board.Current.Scenarios.Contains(plan)
+                async _ => (ownLoad is not null || board.Current.Scenarios.Contains(plan))
                     && (time.Of(plan)?.AdmitsLoad(between) == false || await operate(0).ConfigureAwait(false)),
                 over.Token).ConfigureAwait(false);
         }

@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary><c>partition flap</c>: the shapes of the other commands, come and gone by turns.</summary>
-internal sealed class FlapPalette(Set<NodeId> nodes, FaultPlans faults)
+internal sealed class FlapPalette(NodeSurvey survey, FaultPlans faults)
 {
     private const string Random = "random";
 
@@ -74,6 +74,7 @@ internal sealed class FlapPalette(Set<NodeId> nodes, FaultPlans faults)
             throw new BadInput($"{Random} applies to all nodes; leave \"{SafeText.Shorten(of, 60)}\" out.");
         }
 
+        var nodes = survey.Ids;
         if (nodes.Count < 2)
         {
             throw new BadInput("A lab of one node has no links to cut.");
@@ -94,7 +95,7 @@ internal sealed class FlapPalette(Set<NodeId> nodes, FaultPlans faults)
         {
             (0, not null) => throw new BadInput($"{name} applies to all nodes; leave \"{SafeText.Shorten(of, 60)}\" out."),
             ( > 0, null) => throw new BadInput($"partition flap {name} needs {shape.Of}."),
-            _ => shape.Cuts(nodes, of ?? ""),
+            _ => shape.Cuts(survey.Ids, of ?? ""),
         };
     }
 }

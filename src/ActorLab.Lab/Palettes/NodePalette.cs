@@ -26,12 +26,15 @@ internal abstract class NodePalette(Supervisor supervisor, ILogger log)
             await supervisor.Resume(node).ConfigureAwait(false);
             c.Line(Cell.Strong(node), AnswerText.Resumed);
         }),
+        .. CanStarve ? [OnNodes(AkkaSyntax.Starve, Starve)] : Array.Empty<Command>(),
         .. OwnCommands,
     ]);
 
     protected Supervisor Supervisor => supervisor;
 
     protected ILogger Log => log;
+
+    protected virtual bool CanStarve => true;
 
     /// <summary>The commands that start and stop this kind of node.</summary>
     protected abstract IEnumerable<Command> OwnCommands { get; }
@@ -73,6 +76,13 @@ internal abstract class NodePalette(Supervisor supervisor, ILogger log)
         {
             c.Line($"{because}.", Tone.Warn);
         }
+    }
+
+    private async Task Starve(CommandContext c, string node)
+    {
+        var share = c.Number("share");
+        await supervisor.Starve(node, share).ConfigureAwait(false);
+        c.Line(Cell.Strong(node), AkkaSyntax.Starved(node, share));
     }
 
     /// <summary>Waits for all, so that one node's failure does not hide what happened to the others.</summary>

@@ -17,7 +17,7 @@ internal sealed class PartitionPalette(NodeSurvey survey, NodeClient client, Fau
     [
         .. PartitionSyntax.Fixed("n1,n2|n3,n4,n5").Select(Shape),
         Shape(PartitionSyntax.Random(() => Random.Shared.Next(1, 1_000_000))),
-        new FlapPalette(survey.Ids, faults).Command(PartitionSyntax.Add, Flap),
+        new FlapPalette(survey, faults).Command(PartitionSyntax.Add, Flap),
         PartitionSyntax.Heal with
         {
             Handler = (c, stopped) => c.TextOrNull("links") is { } named && LinkText.Links(named, survey.Ids) is var links

@@ -12,7 +12,7 @@ internal static class AppSwitches
     public static readonly Option<string[]> App = new("--app")
     {
         Description = "Run your own Akka.NET application: a project, a built dll, or a .cs file that describes it. "
-            + "Repeat it for several programs, each as PATH:COUNT or PATH:COUNT:ROLE,ROLE",
+            + "Repeat it for several programs, each as PATH:COUNT or PATH:COUNT:ROLE,ROLE. The name akka is the built-in one",
         HelpName = "PATH",
     };
 
@@ -46,15 +46,21 @@ internal static class AppSwitches
     /// <exception cref="BadInput">A switch is given that has no effect.</exception>
     public static AppRequest? Read(ParseResult parsed, IReadOnlyDictionary<string, string> settings, IEnumerable<Option> others)
     {
-        Option? FirstGiven(IEnumerable<Option> options) => options.FirstOrDefault(parsed.IsGiven);
         if (parsed.GetValue(App) is not { Length: > 0 } apps)
         {
-            return FirstGiven([.. All, FailOnAkkaGaps]) is { } stray
+            return All.Append(FailOnAkkaGaps).FirstOrDefault(parsed.IsGiven) is { } stray
                 ? throw new BadInput($"{stray.Name} is for an application: add --app PATH.")
                 : null;
         }
 
-        if (FirstGiven(others) is { } other)
+        return Read(apps, parsed, settings, others);
+    }
+
+    /// <summary>The same for an application that is named in another way.</summary>
+    public static AppRequest Read(
+        string[] apps, ParseResult parsed, IReadOnlyDictionary<string, string> settings, IEnumerable<Option> others)
+    {
+        if (others.FirstOrDefault(parsed.IsGiven) is { } other)
         {
             throw new BadInput($"{other.Name} does not apply to an application: leave it out.");
         }

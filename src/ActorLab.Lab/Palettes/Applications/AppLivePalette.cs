@@ -1,22 +1,55 @@
 using ActorLab.Applications;
-using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary><c>live</c> for an application, which is judged by what its agents report.</summary>
-internal sealed class AppLivePalette(AgentReports reports, LiveLab live) : LivePalette(live)
+/// <summary><c>live</c> for an application, which is judged by what its agents report and what its steady load is answered.</summary>
+internal sealed class AppLivePalette(LiveApp app, LiveLab live) : LivePalette(live)
 {
-    public Palette Palette => new("live", "The live page: its link and its verdict.",
+    public Palette Palette => new("live", "The live page: its link, its verdict, and a steady load.",
     [
         Link,
         Close,
+        Load(app.Plan.Name, SetRate),
         Plan,
         Actor,
-        new Command("verdict", "Judges the application so far. Fails if an entity or singleton has lived on two nodes.")
+        new Command("verdict", "Judges the application so far: one instance, no lost write, one cluster. Fails if broken or undecided.")
         {
+            Parameters = [Scenario.Optional()],
             Example = "live verdict",
-            Handler = Handlers.AtOnce(c => Show(c, [AppFrame.VerdictOf(reports, TraceRing.Now)])),
+            Handler = Verdict,
         },
     ]);
+
+    private void RequireRunning(string? name)
+    {
+        if (name is not null && name != app.Plan.Name)
+        {
+            throw new BadInput(Suggest.Unknown("scenario", name, [app.Plan.Name]));
+        }
+    }
+
+    private void SetRate(string name, int rate)
+    {
+        RequireRunning(name);
+        if (!app.CanLoad)
+        {
+            throw new CommandFailed($"A load needs a description with operations, and {name} has none: lab describe writes one.");
+        }
+
+        Live.Loads.Set(app.Plan, rate);
+    }
+
+    private async Task Verdict(CommandContext c, CancellationToken stopped)
+    {
+        RequireRunning(c.TextOrNull(Scenario.Name));
+        await app.Look(stopped).ConfigureAwait(false);
+        if (app.Read(requests => requests.Summary) is { } summary)
+        {
+            c.Line(summary);
+        }
+
+        Show(c, app.Verdicts());
+    }
 }

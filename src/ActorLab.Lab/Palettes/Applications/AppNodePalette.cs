@@ -7,10 +7,12 @@ namespace ActorLab.Lab;
 
 /// <summary><c>node</c> for an application, whose nodes can come back with another program.</summary>
 internal sealed class AppNodePalette(
-    AppNodes app, Supervisor supervisor, DataFolder folder, NodeStarter starter, MachineCommands machines, ILogger log)
+    AppNodes app, Supervisor supervisor, DataFolder folder, NodeStarter starter, NodeAdder adder, MachineCommands machines, ILogger log)
     : AkkaNodePalette(supervisor, folder, starter, machines, log)
 {
     protected override string ClientPort => "http";
+
+    protected override IEnumerable<Command> OwnCommands => [adder.Command, .. base.OwnCommands];
 
     protected override Command Restart => base.Restart with
     {

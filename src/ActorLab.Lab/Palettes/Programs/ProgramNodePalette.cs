@@ -8,6 +8,9 @@ namespace ActorLab.Lab;
 /// <summary><c>node</c> for a program. It has no ports and, as in Maelstrom, is never asked to end.</summary>
 internal sealed class ProgramNodePalette(LivePrograms bin, Supervisor supervisor, ILogger log) : NodePalette(supervisor, log)
 {
+    /// <summary>A program's verdict would take its late answers for its own fault.</summary>
+    protected override bool CanStarve => false;
+
     protected override IEnumerable<Command> OwnCommands =>
     [
         OnNodes("start", "Starts nodes that are down, and sends them init.", (c, node) => Start(c, node, Supervisor.Start)),

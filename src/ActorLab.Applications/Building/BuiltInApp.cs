@@ -1,0 +1,19 @@
+using ActorLab.Console;
+
+namespace ActorLab.Applications;
+
+/// <summary>The bank: a built program with a description, which lies beside the lab and runs like any user's.</summary>
+internal static class BuiltInApp
+{
+    public const string Name = "akka";
+    public const string Type = "ActorLab.BankNode.BankApp";
+
+    /// <summary>As <c>--app</c> would name it in any folder.</summary>
+    /// <exception cref="BadInput">This program is a user's own lab, which does not bring it along.</exception>
+    public static string Description => Path.Combine(AppContext.BaseDirectory, "ActorLab.BankNode.dll") is var file && File.Exists(file)
+        ? $"{file}#{Type}"
+        : throw new BadInput($"The application {Name} is not beside this program: run it with the command lab, from ActorLab.Tool.");
+
+    /// <summary>A file or folder with its name comes first.</summary>
+    public static bool IsNamedBy(string app) => app == Name && !Path.Exists(app);
+}

@@ -1,0 +1,30 @@
+using ActorLab.Agent;
+using ActorLab.Bank;
+
+namespace ActorLab.BankNode;
+
+/// <summary>What the bank's customers ask for, and how the lab judges the answers.</summary>
+internal sealed class BankApp : ClusterApp
+{
+    public BankApp()
+    {
+        Nodes<BankApp>(3);
+
+        Counter("account", (node, id, amount) => At(node).Deposit(id, amount), (node, id) => At(node).BalanceOf(id), keys: 30);
+        Counter("tickets", (node, _, count) => At(node).TakeTickets(count), (node, _) => At(node).LastTicket(), keys: 1);
+
+        // These promise less: a visit is only in memory, and a display may miss a ticket.
+        Operation("visit", (node, _) => Visit(At(node)));
+        Operation("display", (node, _) => At(node).DisplayedTicket());
+    }
+
+    private static Branch At(AppNode node) => node.Service<Task<Branch>>() is { IsCompletedSuccessfully: true } opening
+        ? opening.Result
+        : throw new OperationRefusedException($"The branch on {node.Name} is not open yet.");
+
+    private static async Task<long> Visit(Branch branch)
+    {
+        await branch.CountVisit().ConfigureAwait(false);
+        return await branch.KnownVisits().ConfigureAwait(false);
+    }
+}
