@@ -9,7 +9,8 @@ namespace ActorLab.Agent;
 
 /// <summary>
 /// Every private member and type of Akka.NET that the lab relies on. A program whose Akka.NET lacks one is refused by name before it
-/// starts. No row is optional: those for a user's program are the same in 1.5.30 and in the newest tested version.
+/// starts. Only the rows of <see cref="Inspected"/> are optional. The others for a user's program are the same in 1.5.30 and in the newest
+/// tested version.
 /// </summary>
 internal static class AkkaInternals
 {
@@ -82,8 +83,8 @@ internal static class AkkaInternals
         message => message,
         message => new AkkaMember(AkkaUse.RoleNodes, Data, $"Serialization.Proto.Msg.{message}", "Parser", "MessageParser`1"));
 
-    public static IEnumerable<AkkaMember> All =>
-        typeof(AkkaInternals).GetFields().Select(row => row.GetValue(null)).OfType<AkkaMember>().Concat(DataParsers.Values);
+    public static IEnumerable<AkkaMember> All => typeof(AkkaInternals).GetFields().Concat(typeof(Inspected).GetFields())
+        .Select(row => row.GetValue(null)).OfType<AkkaMember>().Concat(DataParsers.Values);
 
     /// <summary>The field of <see cref="PersistenceId"/>. It is static and read-only, so reflection cannot set it.</summary>
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = InstanceField)]

@@ -16,6 +16,9 @@ internal enum AkkaUse
 
     /// <summary>The nodes that host roles. They run on the lab's own version of Akka.NET.</summary>
     RoleNodes = 4,
+
+    /// <summary>The inspector. It does without a member that is missing, so no program is refused for one.</summary>
+    Inspector = 8,
 }
 
 /// <summary>A row of <see cref="AkkaInternals"/>. It is looked up when it is first needed.</summary>
@@ -29,6 +32,8 @@ internal sealed class AkkaMember(AkkaUse use, string assembly, string type, stri
     private const BindingFlags Any = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
 
     private MemberInfo? _found;
+    private MemberInfo? _peeked;
+    private bool _isMissing;
 
     public AkkaUse Use => use;
 
@@ -45,6 +50,37 @@ internal sealed class AkkaMember(AkkaUse use, string assembly, string type, stri
     public MemberInfo In<TOwner>() => typeof(TOwner).GetMemberWithSameMetadataDefinitionAs(Info);
 
     public T Get<T>(object? owner) => (T)(Info is FieldInfo field ? field.GetValue(owner) : ((PropertyInfo)Info).GetValue(owner))!;
+
+    /// <summary>Reads a field or property, or calls a method that changes nothing, while another thread may work on the owner.</summary>
+    /// <returns>Null if the owner is null or of another type, if this Akka.NET lacks the member, or if the member throws.</returns>
+    public object? Peek(object? owner, params object?[] arguments)
+    {
+        if (owner is null || _isMissing)
+        {
+            return null;
+        }
+
+        try
+        {
+            _peeked ??= Info.DeclaringType!.ContainsGenericParameters ? owner.GetType().GetMemberWithSameMetadataDefinitionAs(Info) : Info;
+            return _peeked switch
+            {
+                _ when !_peeked.DeclaringType!.IsInstanceOfType(owner) => null,
+                FieldInfo field => field.GetValue(owner),
+                PropertyInfo property => property.GetValue(owner),
+                _ => ((MethodInfo)_peeked).Invoke(owner, arguments),
+            };
+        }
+        catch (TargetInvocationException)
+        {
+            return null;
+        }
+        catch (Exception e) when (e is MissingMemberException or IOException or ArgumentException or TypeLoadException)
+        {
+            _isMissing = true;
+            return null;
+        }
+    }
 
     public void Set(object? owner, object? value) => ((FieldInfo)Info).SetValue(owner, value);
 

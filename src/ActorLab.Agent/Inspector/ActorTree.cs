@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Akka.Actor.Internal;
 
 #if CLUSTER
 namespace ActorLab.Cluster.Inspection;
@@ -11,11 +12,14 @@ namespace ActorLab.Agent;
 /// </summary>
 internal static class ActorTree
 {
-    private const string Region = "Akka.Cluster.Sharding.ShardRegion";
-    private const string SingletonManager = "Akka.Cluster.Tools.Singleton.ClusterSingletonManager";
+    public const string Region = "Akka.Cluster.Sharding.ShardRegion";
+    public const string SingletonManager = "Akka.Cluster.Tools.Singleton.ClusterSingletonManager";
     private const int MaxListed = 10_000;
 
-    private static readonly string Shard = AkkaInternals.Shard.TypeName;
+    public static readonly string Shard = AkkaInternals.Shard.TypeName;
+
+    /// <summary>The names of a shard's children that are not entities.</summary>
+    public static readonly IReadOnlyList<string> ShardHelpers = [AkkaInternals.RememberedEntitiesActor, "HandOffStopper"];
 
     /// <summary>A name that is the same on every node, if the actor may live on only one: <c>entity basket/7</c>. Otherwise null.</summary>
     public static string? UniqueName(IActorRef actor) =>
@@ -27,7 +31,7 @@ internal static class ActorTree
         };
 
     /// <returns>Null if there is no such actor.</returns>
-    public static List<ActorLine>? Below(ExtendedActorSystem system, string path, int depth)
+    public static IActorRef? Find(ExtendedActorSystem system, string path)
     {
         IActorRef? actor = system.Provider.RootGuardian;
         foreach (var name in path.Split('/', StringSplitOptions.RemoveEmptyEntries))
@@ -35,6 +39,22 @@ internal static class ActorTree
             actor = ChildrenOf(actor).FirstOrDefault(child => child.Path.Name == name);
         }
 
+        return actor;
+    }
+
+    /// <summary>The entity, if it lives on this node.</summary>
+    public static IActorRef? FindEntity(ExtendedActorSystem system, string region, string entity) => HostingRegions(system)
+        .Where(actor => NameOf(actor) == region).SelectMany(ChildrenOf)
+        .Select(shard => (ChildTableOf(shard)?.GetValueOrDefault(Uri.EscapeDataString(entity)) as ChildRestartStats)?.Child)
+        .FirstOrDefault(found => found is not null);
+
+    /// <summary>All actors, in no order. Each step costs little, so a caller can spread the walk over time.</summary>
+    public static IEnumerable<IActorRef> Unsorted(IActorRef root) => ChildrenOf(root).SelectMany(Unsorted).Prepend(root);
+
+    /// <returns>Null if there is no such actor.</returns>
+    public static List<ActorLine>? Below(ExtendedActorSystem system, string path, int depth)
+    {
+        var actor = Find(system, path);
         return actor is null ? null : [.. Walk(actor, depth).Take(MaxListed).Select(one => new ActorLine(
             one.Path.ToStringWithoutAddress(), TypeOf(one)?.Split('.')[^1] ?? "",
             ChildrenOf(one).Count(), QueuedFor(one)))];
@@ -52,7 +72,20 @@ internal static class ActorTree
 
     public static int QueuedFor(IActorRef actor) => CellOf(actor)?.NumberOfMessages ?? 0;
 
-    public static string? TypeOf(IActorRef actor) => CellOf(actor)?.Props.Type.FullName;
+    public static string? TypeOf(IActorRef? actor) => CellOf(actor)?.Props.Type.FullName;
+
+    /// <summary>The object behind a reference. It is null before the actor has started, and after it has stopped.</summary>
+    public static object? InstanceOf(IActorRef? actor) => Inspected.Instance.Peek(CellOf(actor));
+
+    /// <summary>The children by name. It is immutable, so the same table means the same children.</summary>
+    public static IReadOnlyDictionary<string, IChildStats>? ChildTableOf(IActorRef actor) =>
+        Inspected.Children.Peek(CellOf(actor)?.ChildrenContainer) as IReadOnlyDictionary<string, IChildStats>;
+
+    /// <returns>Null unless it is a live persistent actor.</returns>
+    public static bool? IsRecovering(IActorRef? actor) => Inspected.IsRecovering.Peek(InstanceOf(actor)) as bool?;
+
+    /// <inheritdoc cref="IsRecovering"/>
+    public static long? LastEventOf(IActorRef? actor) => Inspected.LastEvent.Peek(InstanceOf(actor)) as long?;
 
     /// <summary>What lives on this node. Entities are counted, and those of the region <paramref name="listed"/> are named.</summary>
     public static Placement PlacementOf(ExtendedActorSystem system, string? listed)
@@ -95,16 +128,18 @@ internal static class ActorTree
             .Prepend(actor);
 
     /// <summary>A manager's own helpers have generated names.</summary>
-    private static bool IsSingleton(IActorRef child) => !child.Path.Name.StartsWith('$');
+    public static bool IsSingleton(IActorRef child) => !child.Path.Name.StartsWith('$');
 
     /// <summary>A shard's store of remembered entities is its child too.</summary>
     private static bool IsEntity(IActorRef child) => child.Path.Name != AkkaInternals.RememberedEntitiesActor;
 
-    private static string NameOf(IActorRef actor) => Uri.UnescapeDataString(actor.Path.Name);
+    public static string NameOf(ActorPath path) => Uri.UnescapeDataString(path.Name);
+
+    private static string NameOf(IActorRef actor) => NameOf(actor.Path);
 
     private static ICell? CellOf(IActorRef? actor) => (actor as ActorRefWithCell)?.Underlying;
 
-    private static IEnumerable<IActorRef> ChildrenOf(IActorRef? actor) => (actor as ActorRefWithCell)?.Children ?? [];
+    public static IEnumerable<IActorRef> ChildrenOf(IActorRef? actor) => (actor as ActorRefWithCell)?.Children ?? [];
 }
 
 internal sealed record ActorLine(string Path, string Type, int Children, int Queued);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Akka.Actor;
+using Akka.Dispatch;
 using Akka.Event;
 using Akka.Remote;
 
@@ -9,7 +10,7 @@ namespace ActorLab.Cluster.Inspection;
 namespace ActorLab.Agent;
 #endif
 
-/// <summary>What the console asks of any actor system, an application's or the lab's own: the routes under <c>/akka/</c>.</summary>
+/// <summary>The inspector of any actor system, an application's or the lab's own: the routes under <c>/akka/</c>.</summary>
 internal sealed class AkkaView
 {
     private const int MaxKept = 1_000;
@@ -20,29 +21,99 @@ internal sealed class AkkaView
     private readonly Queue<RemoteLine> _remote = new();
     private readonly Dictionary<string, long> _counts = [];
     private readonly Dictionary<(string, string), DeadLetterLine> _dead = [];
+    private readonly NodeHistory? _history;
+    private readonly Lock _reading = new();
+    private SnapshotReader? _reader;
+    private volatile bool _hasNewSources = true;
+    private long _deadLetters;
 
     /// <param name="system">From now on, its dead letters and remoting events are counted.</param>
     /// <param name="nameOf">The lab's name for an address.</param>
-    public AkkaView(ExtendedActorSystem system, Func<Akka.Actor.Address, string> nameOf)
+    /// <param name="keepsHistory">Whether snapshots have news. In a search over seeds nobody reads them.</param>
+    public AkkaView(ExtendedActorSystem system, Func<Akka.Actor.Address, string> nameOf, bool keepsHistory = true)
     {
         _system = system;
         _nameOf = nameOf;
         EventTap.On(system, Hear, typeof(DeadLetter), typeof(RemotingLifecycleEvent));
+        if (keepsHistory)
+        {
+            _history = new NodeHistory(system, nameOf);
+            AkkaInternals.Telemetry.Set(system.Settings, true);
+            EventTap.On(system, Remember, NodeHistory.Channels);
+        }
+    }
+
+    /// <param name="since">The cursor of the last snapshot's news, 0 for all that the node remembers, or null for no news.</param>
+    public NodeSnapshot Snapshot(long? since = null)
+    {
+        lock (_reading)
+        {
+            _reader ??= new SnapshotReader(_system, _nameOf, _history);
+            if (_hasNewSources || _history is null)
+            {
+                _hasNewSources = false;
+                _reader.FindSources();
+            }
+
+            return _reader.Read() with
+            {
+                Restarts = _history?.Restarts ?? 0,
+                DeadLetters = _deadLetters,
+                News = since is { } cursor ? _history?.Since(cursor) : null,
+            };
+        }
+    }
+
+    public EntityReport Entity(string region, string id)
+    {
+        var entity = ActorTree.FindEntity(_system, region, id);
+        var steps = _history?.StepsOf(region, id) ?? [];
+        var path = entity?.Path.ToStringWithoutAddress();
+        return new EntityReport(Reported.Now, steps, path, ActorTree.LastEventOf(entity), ActorTree.IsRecovering(entity) == true);
+    }
+
+    /// <summary>Makes an actor fail as if an asynchronous handler had thrown, so that its supervisor decides.</summary>
+    /// <returns>False if there is no such actor.</returns>
+    public bool Crash(string path)
+    {
+        if (ActorTree.Find(_system, path) is not ActorRefWithCell { Underlying: ActorCell cell, Path.Depth: > 1 })
+        {
+            return false;
+        }
+
+        // Akka's Kill would not do: the default strategy stops a killed actor, but restarts one that has thrown.
+        _ = Task.Factory.StartNew(
+            () => ActorTaskScheduler.RunTask(() => Task.FromException(new InjectedCrashException())),
+            CancellationToken.None, TaskCreationOptions.None, cell.TaskScheduler);
+        return true;
     }
 
     /// <param name="question">The last part of the route.</param>
     /// <param name="query">Gives a parameter of the request, or null.</param>
     /// <returns>Null if there is no such question, or no such actor.</returns>
-    public object? Answer(string question, Func<string, string?> query)
+    public object? Answer(string question, Func<string, string?> query) => question switch
     {
-        if (question is "actors" or "placement")
+        "snapshot" => Snapshot(NumberIn(query("since"))),
+        "entity" => Entity(query("region") ?? "", query("id") ?? ""),
+        "actors" => ActorTree.Below(_system, query("path") ?? "", (int)Math.Clamp(NumberIn(query("depth")) ?? 1, 0, 100)),
+        "placement" => ActorTree.PlacementOf(_system, query("region")),
+        _ => Counted(question),
+    };
+
+    private static long? NumberIn(string? text) => long.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    private void Remember(object message)
+    {
+        if (message is ActorStarted started && SnapshotReader.Reads(started.ActorType.FullName))
         {
-            var depth = int.TryParse(query("depth"), CultureInfo.InvariantCulture, out var given) ? Math.Clamp(given, 0, 100) : 1;
-            return question == "actors"
-                ? ActorTree.Below(_system, query("path") ?? "", depth)
-                : ActorTree.PlacementOf(_system, query("region"));
+            _hasNewSources = true;
         }
 
+        _history?.Hear(message);
+    }
+
+    private object? Counted(string question)
+    {
         lock (_gate)
         {
             return question switch
@@ -78,6 +149,7 @@ internal sealed class AkkaView
             }
             else if (message is DeadLetter letter)
             {
+                _deadLetters++;
                 Count(letter);
             }
         }
@@ -92,6 +164,11 @@ internal sealed class AkkaView
         var key = _dead.Count < MaxKept || _dead.ContainsKey((type, to)) ? (type, to) : (type: "others", to: "others");
         _dead[key] = new DeadLetterLine(key.type, key.to, (_dead.GetValueOrDefault(key)?.Count ?? 0) + 1, Reported.Now);
     }
+}
+
+internal sealed class InjectedCrashException() : Exception(Text)
+{
+    public const string Text = "The command actor crash made this actor fail.";
 }
 
 internal sealed record DeadLetterLine(string Message, string To, long Count, long LastAt);

@@ -31,6 +31,9 @@ internal sealed class SimulatedAgent : NodeAgent
 
     public AgentChannel Channel { get; }
 
+    /// <summary>Recording takes locks and a temporary actor name, which could change the run of a seed.</summary>
+    protected override bool KeepsHistory => false;
+
     public override void Configure(object services)
     {
         base.Configure(services);

@@ -49,6 +49,8 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
         routes.MapGet("/akka/{question}", (string question, HttpRequest request) => cluster.Actors is not { } actors ? NotStarted()
             : actors.Answer(question, name => request.Query[name]) is { } answer ? Json(answer)
             : Refusal(StatusCodes.Status404NotFound, "It has no such actor."));
+        routes.MapPost("/akka/crash", (HttpRequest request) =>
+            cluster.Actors is { } actors ? Json(actors.Crash(request.Query["path"].ToString())) : NotStarted());
         routes.MapPost("/cluster/found", PostFound);
         new GateApi(node).Map(routes);
     }

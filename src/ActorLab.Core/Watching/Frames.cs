@@ -37,6 +37,9 @@ internal sealed record Frame(long Now, NodeFrame[] Nodes, string[] Cuts, RuleFra
     /// <summary>Whether the nodes run a user's program, from <c>--bin</c>.</summary>
     public bool IsProgram { get; init; }
 
+    /// <summary>The <c>AkkaFrame</c> of a cluster that is inspected. Its type is not in Core, which every page downloads.</summary>
+    public object? Akka { get; init; }
+
     /// <summary>Null on a lab.</summary>
     public PlayFrame? Play { get; init; }
 

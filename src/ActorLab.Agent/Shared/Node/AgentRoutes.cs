@@ -59,6 +59,7 @@ internal sealed class AgentRoutes(NodeAgent node)
             ("GET", ["akka", var question]) => node.View.Answer(question, query) is { } answer
                 ? (200, answer)
                 : Refusal(404, "It has no such actor."),
+            ("POST", ["akka", "crash"]) => (200, node.View.Crash(query("path") ?? "")),
             ("POST", ["cluster", var verb]) => Change(verb, AgentJson.Read<Member>(body).Node, query("incarnation")),
             _ => Refusal(404, "An application's node has no such route."),
         };

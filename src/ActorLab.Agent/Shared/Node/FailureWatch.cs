@@ -47,7 +47,7 @@ internal sealed partial class FailureWatch(ExtendedActorSystem system)
             Failed(path, thrown);
         }
 
-        var text = LogRelay.TextOf(line);
+        var text = NodeHistory.TextOf(line);
         var isOfWire = line.LogClass?.Namespace == "Akka.Remote";
         if ((isOfWire || OfStore().IsMatch(text)) && (Exceptions.IsOfSerializer(line.Cause) || OfWire().IsMatch(text)))
         {

@@ -27,22 +27,9 @@ internal sealed class LogRelay
         else if (count <= MaxLinesPerSecond)
         {
             var level = line switch { Error => "error", Warning => "warn", Info => "info", _ => "debug" };
-            var text = TextOf(line);
+            var text = NodeHistory.TextOf(line);
             var cause = line.Cause?.Message == text ? $"{line.Cause.GetType().Name} in {line.LogSource}" : line.Cause?.Message;
             AgentEvent.Tell(AgentEventKind.Log, level, cause is null ? text : $"{text} ({cause})");
-        }
-    }
-
-    /// <summary>This runs in the thread of the actor that logs, which must not fail for a wrong template.</summary>
-    public static string TextOf(LogEvent line)
-    {
-        try
-        {
-            return $"{line.Message}";
-        }
-        catch (Exception e)
-        {
-            return $"A line of {line.LogSource} cannot be formatted: {e.Message}";
         }
     }
 }

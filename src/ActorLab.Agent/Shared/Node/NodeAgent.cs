@@ -69,6 +69,9 @@ internal abstract class NodeAgent
     /// <summary>Whether the actor system runs, and the program's host has started all its services.</summary>
     public bool IsReady => (System is not null || !Config.HasCluster) && _isStarted();
 
+    /// <summary>Whether the inspector records events for somebody who may watch.</summary>
+    protected virtual bool KeepsHistory => true;
+
     private static bool HasWebServer => AssemblyFallback.Has("Microsoft.AspNetCore.Hosting");
 
     /// <param name="services">The host's <c>IServiceCollection</c>, a type that a program without a host does not have.</param>
@@ -135,7 +138,7 @@ internal abstract class NodeAgent
         }
 
         Cluster = Cluster.Get(system);
-        View = new AkkaView(system, NameOf);
+        View = new AkkaView(system, NameOf, KeepsHistory);
         if (Cluster.Settings.MinNrOfMembers > Config.FirstNodes().Length)
         {
             AgentEvent.Refuse($"Its akka.cluster.min-nr-of-members is {Cluster.Settings.MinNrOfMembers}: start that many with --nodes.");

@@ -1,0 +1,162 @@
+#if CLUSTER
+namespace ActorLab.Cluster.Inspection;
+#else
+namespace ActorLab.Agent;
+#endif
+
+/// <summary>One actor system at one moment. Nodes have the lab's names. A part that cannot be read is null or empty.</summary>
+/// <param name="Node">Whose snapshot it is.</param>
+/// <param name="Uid">Akka's number for this incarnation.</param>
+/// <param name="At">By the node's clock, in microseconds since 1970. Countdowns start from here.</param>
+/// <param name="Settings">Those that explain its waits.</param>
+/// <param name="Gossip">Without members before the node has joined, and after it has ended.</param>
+internal sealed record NodeSnapshot(string Node, long Uid, long At, SettingsView Settings, GossipView Gossip)
+{
+    /// <summary>Whether its cluster extension has shut down. Such an actor system never joins again.</summary>
+    public bool HasEnded { get; init; }
+
+    /// <summary>Null once it has joined.</summary>
+    public JoinView? Joining { get; init; }
+
+    /// <summary>Akka counts only when <c>publish-stats-interval</c> is on, and never counts what it sends.</summary>
+    public long? GossipReceived { get; init; }
+
+    public HeartbeatView[] Heartbeats { get; init; } = [];
+
+    /// <summary>Null unless the downing provider is Akka's split-brain resolver.</summary>
+    public ResolverView? Resolver { get; init; }
+
+    public RefusedPeer[] Refused { get; init; } = [];
+
+    public ManagerView[] Singletons { get; init; } = [];
+
+    public ProxyView[] Proxies { get; init; } = [];
+
+    public RegionView[] Regions { get; init; } = [];
+
+    public CoordinatorView[] Coordinators { get; init; } = [];
+
+    /// <summary>The fullest first. A large system is searched in parts, so a full mailbox can take some snapshots to appear.</summary>
+    public MailboxView[] Mailboxes { get; init; } = [];
+
+    /// <summary>How often a supervisor has restarted an actor.</summary>
+    public long Restarts { get; init; }
+
+    public long DeadLetters { get; init; }
+
+    /// <summary>Null in a frame, which has the events of all nodes in one list.</summary>
+    public NodeNews? News { get; init; }
+}
+
+/// <param name="Downing"><c>none</c>, <c>auto-down</c>, <c>resolver</c>, or the class of another downing provider.</param>
+/// <param name="HeartbeatMillis">The interval between heartbeats.</param>
+/// <param name="Threshold">The phi at which a peer becomes unreachable.</param>
+/// <param name="RemovalMarginMillis">How long singletons and shards wait after their node was removed.</param>
+/// <param name="Minimums">How many members must have joined before any is moved to Up.</param>
+internal sealed record SettingsView(
+    string Downing, long HeartbeatMillis, double Threshold, long RemovalMarginMillis, MemberMinimum[] Minimums);
+
+internal sealed record MemberMinimum(int Count, string? Role = null);
+
+/// <summary>The membership as one node knows it.</summary>
+internal sealed record GossipView(GossipMember[] Members)
+{
+    public string? Leader { get; init; }
+
+    /// <summary>Among the members that are Up or Leaving, whatever their roles are.</summary>
+    public string? Oldest { get; init; }
+
+    /// <summary>The counters of the vector clock, such as <c>4.1.2</c>. Two sides of a partition can have the same ones.</summary>
+    public string? Version { get; init; }
+
+    /// <summary>Akka's own answer. The leader promotes and removes members only while it is true.</summary>
+    public bool? HasConverged { get; init; }
+
+    /// <summary>The members that are known to have seen this version.</summary>
+    public string[] SeenBy { get; init; } = [];
+
+    public Suspicion[] Suspicions { get; init; } = [];
+
+    public Blocker[] Blockers { get; init; } = [];
+}
+
+/// <summary>A member. Its status is Akka's word, such as <c>WeaklyUp</c>. The lower its up number is, the older it is.</summary>
+internal sealed record GossipMember(
+    string Node, string Address, long Uid, string Status, bool IsReachable, string[] Roles, string Version, int? UpNumber = null);
+
+/// <summary>One member finds another unreachable. After a quarantine, it never takes that back.</summary>
+internal sealed record Suspicion(string Observer, string Subject, bool IsQuarantined);
+
+/// <summary>A member that prevents convergence: it is unreachable, or else not known to have seen the newest gossip.</summary>
+internal sealed record Blocker(string Node, bool IsUnreachable);
+
+/// <param name="Seeds">The seed nodes, in their order.</param>
+/// <param name="IsAskingSeeds">False once a seed has offered to let it in, or if there are no seeds.</param>
+/// <param name="FoundsInMillis">When the first seed will stop waiting for the others, and form a cluster alone.</param>
+internal sealed record JoinView(string[] Seeds, bool IsAskingSeeds, long? FoundsInMillis = null);
+
+/// <summary>A monitored peer, and the time since its last heartbeat. Phi soon becomes infinite, so it is capped.</summary>
+internal sealed record HeartbeatView(string Peer, long SilentMillis, double Phi)
+{
+    public const double MaxPhi = 99;
+}
+
+/// <param name="Strategy">As in the settings, such as <c>keep-majority</c>.</param>
+/// <param name="StableAfterMillis">The whole length of a countdown.</param>
+/// <param name="IsResponsible">Whether this node decides for its side.</param>
+internal sealed record ResolverView(string Strategy, long StableAfterMillis, bool IsResponsible)
+{
+    /// <summary>Only members with this role count.</summary>
+    public string? Role { get; init; }
+
+    /// <summary>Null if there is nothing to decide. The resolver looks once a second, so it can stay at zero for that long.</summary>
+    public long? DecidesInMillis { get; init; }
+
+    /// <summary>The countdown of <c>down-all-when-unstable</c>, which changes of reachability do not reset.</summary>
+    public long? DownsAllInMillis { get; init; }
+
+    /// <summary>What the strategy answers if it is asked now, such as <c>DownUnreachable</c>.</summary>
+    public string? WouldDecide { get; init; }
+}
+
+/// <summary>A peer to which remoting sends nothing: a quarantined incarnation, or an address that is gated for a while.</summary>
+internal sealed record RefusedPeer(string Peer, long? QuarantinedUid = null, long? GatedMillis = null);
+
+/// <param name="Path">Of the singleton manager; the same on every node.</param>
+/// <param name="State">Akka's word, such as <c>Oldest</c>, <c>Younger</c>, <c>BecomingOldest</c> or <c>HandingOver</c>.</param>
+/// <param name="Runs">Whether the singleton lives here.</param>
+internal sealed record ManagerView(string Path, string State, bool Runs)
+{
+    public string? Role { get; init; }
+
+    /// <summary>An older member that must hand over, or be removed, before this node takes over.</summary>
+    public string? WaitsFor { get; init; }
+
+    /// <summary>What is left of the removal margin, once all older members are removed.</summary>
+    public long? StartsInMillis { get; init; }
+}
+
+/// <summary>A proxy of the singleton whose manager has this path. It buffers messages while it has no target node.</summary>
+internal sealed record ProxyView(string Singleton, int? Buffered = null, string? Target = null);
+
+/// <summary>A shard region. The counts cover all its shards, also if there are too many to list.</summary>
+internal sealed record RegionView(string Name, bool IsProxy, int ShardCount, int Entities, ShardView[] Shards)
+{
+    public string? Role { get; init; }
+
+    /// <summary>The node of the coordinator that it is registered with.</summary>
+    public string? Coordinator { get; init; }
+
+    public int? Buffered { get; init; }
+}
+
+/// <summary>A shard, with the names of a few of its entities.</summary>
+internal sealed record ShardView(string Id, int Entities, string[] Names);
+
+/// <summary>A shard coordinator. Moving shards are being stopped, for a rebalance or because their region shuts down.</summary>
+internal sealed record CoordinatorView(string Region, string[] Moving, Allocation[] Allocations);
+
+/// <summary>How many shards a coordinator has given to a node's region, and whether it knows that this region has ended.</summary>
+internal sealed record Allocation(string Node, int Shards, bool HasEnded);
+
+internal sealed record MailboxView(string Path, int Queued);

@@ -1,0 +1,112 @@
+using ActorLab.Agent;
+
+namespace ActorLab.Applications;
+
+/// <summary>An Akka cluster at one moment. It needs no earlier frame. All times are microseconds on the frame's clock.</summary>
+/// <param name="Now">When it was made.</param>
+/// <param name="Nodes">One for each process.</param>
+/// <param name="Singletons">With the coordinators of sharding.</param>
+/// <param name="Explanation">What the cluster is waiting for, the most important first. It is never empty.</param>
+/// <param name="Events">The latest ones, the newest first.</param>
+/// <param name="Log">The tail of Akka's log on all nodes, the newest first.</param>
+/// <param name="Entities">A sample of what entities did last, the newest first.</param>
+internal sealed record AkkaFrame(
+    long Now, AkkaNode[] Nodes, SingletonFrame[] Singletons, AkkaSentence[] Explanation, AkkaEvent[] Events, AkkaLogLine[] Log,
+    EntityStep[] Entities);
+
+/// <param name="Name">Of the process.</param>
+/// <param name="Life">As in <see cref="Core.NodeFrame"/>.</param>
+/// <param name="IsStale">Whether it is paused or does not answer, so that its snapshot shows the past.</param>
+/// <param name="Snapshot">Null while the process is down, and before its first answer.</param>
+internal sealed record AkkaNode(string Name, string Life, bool IsStale, NodeSnapshot? Snapshot);
+
+internal enum SingletonPhase
+{
+    Running,
+
+    /// <summary>It was last seen on a node that is paused or silent, or such a node may have it.</summary>
+    Unknown,
+
+    /// <summary>It still runs, and has been asked to stop or is about to be.</summary>
+    HandingOver,
+
+    /// <summary>It runs nowhere, and the next oldest member waits to take over.</summary>
+    TakingOver,
+
+    Missing,
+
+    /// <summary>It runs on several nodes at once.</summary>
+    Duplicated,
+}
+
+/// <param name="Path">Of its managers.</param>
+/// <param name="Phase">Of a hand-over, or whether it simply runs.</param>
+/// <param name="Homes">The nodes on which it lives, also those that are paused.</param>
+/// <param name="Buffered">The messages that wait for it in all proxies.</param>
+internal sealed record SingletonFrame(string Path, SingletonPhase Phase, string[] Homes, int Buffered)
+{
+    /// <summary>The node that is about to take over.</summary>
+    public string? Next { get; init; }
+
+    /// <summary>Since when it runs nowhere; null if it runs, or if its end was not seen.</summary>
+    public long? MissingSince { get; init; }
+
+    /// <summary>How long it ran nowhere before its last start.</summary>
+    public long? LastGapMillis { get; init; }
+}
+
+/// <summary>What a sentence is about, the most important first.</summary>
+internal enum AkkaTopic
+{
+    SplitBrain,
+    BlockedJoin,
+    Downing,
+    Detector,
+    Membership,
+    Singleton,
+    Sharding,
+    Gossip,
+    Quarantine,
+
+    /// <summary>There is nothing to wait for.</summary>
+    Calm,
+
+    /// <summary>A node that takes no part.</summary>
+    Outside,
+}
+
+/// <summary>A part of the explanation. It holds for the nodes of its side, or for all if the side is empty.</summary>
+internal sealed record AkkaSentence(AkkaTopic Topic, string[] Side, string Text);
+
+internal enum AkkaEventKind
+{
+    Member,
+    Unreachable,
+    Reachable,
+    Leader,
+    Decision,
+    Quarantine,
+    Singleton,
+    Shards,
+    Restart,
+}
+
+/// <param name="Kind">For its colour on the time line.</param>
+/// <param name="Label">A few words.</param>
+/// <param name="Text">In plain sentences.</param>
+internal sealed record AkkaEvent(AkkaEventKind Kind, string Label, string Text)
+{
+    /// <summary>It counts from 1, and is the same in all frames.</summary>
+    public long Number { get; init; }
+
+    public long At { get; init; }
+
+    /// <summary>The nodes that have reported it so far.</summary>
+    public string[] SeenBy { get; init; } = [];
+
+    /// <summary>What Akka logged about it, if anything.</summary>
+    public AkkaLogLine? Log { get; init; }
+}
+
+/// <summary>A line of Akka's log. Its level is <c>info</c>, <c>warn</c> or <c>error</c>.</summary>
+internal sealed record AkkaLogLine(long At, string Node, string Level, string Text);

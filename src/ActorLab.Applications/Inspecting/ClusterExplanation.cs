@@ -1,0 +1,97 @@
+using ActorLab.Agent;
+using static ActorLab.Applications.Phrases;
+
+namespace ActorLab.Applications;
+
+/// <summary>Says what a cluster is waiting for. Each sentence rests on the present state of a node that answers.</summary>
+internal static class ClusterExplanation
+{
+    private const int MaxSentences = 12;
+
+    public static List<AkkaSentence> Of(long now, AkkaNode[] nodes, SingletonFrame[] singletons)
+    {
+        var sides = ClusterSide.Of(nodes);
+        List<AkkaSentence> sentences = [.. SeparateClusters(sides)];
+        foreach (var side in sides)
+        {
+            sentences.AddRange(FailureSentences.Of(side, nodes, sides));
+            sentences.AddRange(MembershipSentences.Of(side));
+            sentences.AddRange(PlacementSentences.OfSharding(side));
+        }
+
+        foreach (var node in nodes)
+        {
+            if (MembershipSentences.OfOutsider(node, sides) is { } sentence)
+            {
+                sentences.Add(sentence);
+            }
+        }
+
+        foreach (var singleton in singletons)
+        {
+            if (sides.Count > 0 && PlacementSentences.OfSingleton(now, singleton, sides) is { } sentence)
+            {
+                sentences.Add(sentence);
+            }
+        }
+
+        if (sentences.TrueForAll(sentence => sentence.Topic == AkkaTopic.Outside))
+        {
+            sentences.Add(Summary(nodes, sides));
+        }
+
+        return sentences.Count == 1
+            ? sentences
+            : [.. sentences.DistinctBy(sentence => sentence.Text).OrderBy(sentence => (int)sentence.Topic).Take(MaxSentences)];
+    }
+
+    private static IEnumerable<AkkaSentence> SeparateClusters(List<ClusterSide> sides)
+    {
+        var clusters = new List<ClusterSide>();
+        foreach (var side in sides)
+        {
+            if (!side.IsDowned && !clusters.Exists(other => ClusterSide.ShareAMember(other.View, side.View)))
+            {
+                clusters.Add(side);
+            }
+        }
+
+        if (clusters.Count > 1)
+        {
+            var members = string.Join("; ", clusters.Select(cluster => $"one with {Listed(cluster.Names)}"));
+            yield return new AkkaSentence(
+                AkkaTopic.SplitBrain, [],
+                $"There are {clusters.Count} separate clusters: {members}. Clusters never merge, and no resolver notices this. "
+                + "Keep one, and restart the other nodes.");
+        }
+    }
+
+    private static AkkaSentence Summary(AkkaNode[] nodes, List<ClusterSide> sides)
+    {
+        if (sides.Count == 0)
+        {
+            var isOver = Array.TrueForAll(nodes, node => node.Life == "down" || node.Snapshot?.HasEnded == true);
+            return new AkkaSentence(
+                AkkaTopic.Membership, [], isOver ? "There is no cluster: all nodes have ended." : "No member of a cluster answers.");
+        }
+
+        var gossip = sides[0].Gossip;
+        if (gossip.HasConverged is null)
+        {
+            return new AkkaSentence(AkkaTopic.Gossip, [], "The lab cannot read the gossip of this version of Akka.NET.");
+        }
+
+        if (sides.Count > 1 || sides[0].Nodes.Exists(node => node.Gossip.Version != gossip.Version))
+        {
+            return new AkkaSentence(AkkaTopic.Gossip, [], "The members' views differ. Gossip has yet to spread the newest one.");
+        }
+
+        var members = gossip.Members.Length switch
+        {
+            1 => $"{gossip.Members[0].Node} is the only member",
+            2 => "both members are Up and reachable",
+            var count => $"all {count} members are Up and reachable",
+        };
+        return new AkkaSentence(AkkaTopic.Calm, [], $"The cluster has nothing to wait for: {members}.");
+    }
+}

@@ -1,0 +1,115 @@
+using ActorLab.Agent;
+using ActorLab.Core;
+
+namespace ActorLab.Applications;
+
+/// <summary>Turns the nodes' snapshots into frames. It asks nobody and reads no clock, so any host can drive it. Not thread-safe.</summary>
+internal sealed class ClusterWatch
+{
+    /// <summary>Hosts take snapshots twice a second.</summary>
+    public const long StaleAfterMicros = 2_000_000;
+
+    private const int MaxEntitySteps = 8;
+
+    private readonly Dictionary<string, Watched> _nodes = [];
+    private readonly Chronicle _chronicle = new();
+    private readonly EventWords _words;
+    private readonly SingletonTracker _singletons = new();
+    private AkkaFrame? _last;
+
+    public ClusterWatch() => _words = new EventWords(_chronicle);
+
+    /// <summary>The argument of this node's next <see cref="AkkaView.Snapshot"/>.</summary>
+    public long CursorOf(string node) => _nodes.GetValueOrDefault(node)?.Cursor ?? 0;
+
+    /// <summary>More than a frame has room for, the oldest first.</summary>
+    public AkkaEvent[] EventsAfter(long number) => _chronicle.After(number);
+
+    /// <param name="now">In microseconds, from any origin. The nodes' times are converted to this clock.</param>
+    /// <param name="processes">All nodes, also those that are down.</param>
+    /// <param name="fresh">The snapshots taken since the last call. A last one of a node that is down now still gives its news.</param>
+    public AkkaFrame Next(long now, IReadOnlyList<NodeFrame> processes, IReadOnlyList<NodeSnapshot> fresh)
+    {
+        var heard = new List<Heard>();
+        var steps = new List<EntityStep>();
+        foreach (var snapshot in fresh)
+        {
+            Take(now, snapshot, heard, steps);
+        }
+
+        heard.Sort((a, b) => a.At == b.At ? a.Event.Number.CompareTo(b.Event.Number) : a.At.CompareTo(b.At));
+        _words.Tell(heard);
+        var nodes = new AkkaNode[processes.Count];
+        for (var i = 0; i < nodes.Length; i++)
+        {
+            nodes[i] = NodeOf(now, processes[i]);
+        }
+
+        var singletons = Views.Reuse(_last?.Singletons, _singletons.Next(now, nodes, heard));
+        var explanation = Views.Reuse(_last?.Explanation, ClusterExplanation.Of(now, nodes, singletons));
+        var entities = _last?.Entities ?? [];
+        if (steps.Count > 0)
+        {
+            steps.Reverse();
+            entities = [.. steps.Concat(entities).OrderByDescending(step => step.At).Take(MaxEntitySteps)];
+        }
+
+        return _last = new AkkaFrame(now, nodes, singletons, explanation, _chronicle.LatestEvents, _chronicle.LatestLines, entities);
+    }
+
+    private void Take(long now, NodeSnapshot snapshot, List<Heard> heard, List<EntityStep> steps)
+    {
+        var process = snapshot.Node.Split('.')[0]; // the second actor system of n1 is called n1.2
+        if (!_nodes.TryGetValue(process, out var node) || node.Uid != snapshot.Uid)
+        {
+            node = _nodes[process] = new Watched(snapshot.Uid);
+        }
+
+        // The quickest answer so far says most about the difference between the two clocks.
+        node.Offset = Math.Min(node.Offset, now - snapshot.At);
+        node.Snapshot = snapshot with { At = snapshot.At + node.Offset, News = null };
+        _words.LearnNames(snapshot.Gossip);
+        if (snapshot.Resolver is not null)
+        {
+            node.Resolver = snapshot.Resolver;
+        }
+
+        if (snapshot.News is { } news && news.Cursor != node.Cursor)
+        {
+            heard.AddRange(news.Events.Where(told => told.Number > node.Cursor)
+                .Select(told => new Heard(told.At + node.Offset, snapshot.Node, told, node.Resolver)));
+            steps.AddRange(news.Entities.Select(step => step with { At = step.At + node.Offset }));
+            node.Cursor = news.Cursor;
+        }
+    }
+
+    private AkkaNode NodeOf(long now, NodeFrame process)
+    {
+        var node = _nodes.GetValueOrDefault(process.Name);
+        if (process.Life == "down" || (process.Life == "starting" && node?.Snapshot?.At <= _last?.Now))
+        {
+            node?.Snapshot = null;
+        }
+
+        var isStale = process.Life is "paused" or "silent" || now - node?.Snapshot?.At > StaleAfterMicros;
+        return new AkkaNode(process.Name, process.Life, isStale, node?.Snapshot);
+    }
+
+    /// <summary>One incarnation of a node.</summary>
+    private sealed class Watched(long uid)
+    {
+        public long Uid => uid;
+
+        public long Cursor { get; set; }
+
+        public long Offset { get; set; } = long.MaxValue;
+
+        public NodeSnapshot? Snapshot { get; set; }
+
+        /// <summary>Kept, since a resolver that has downed its own node is gone by the next snapshot.</summary>
+        public ResolverView? Resolver { get; set; }
+    }
+}
+
+/// <summary>An event, with its time on the frame's clock, the node that reported it, and that node's resolver.</summary>
+internal sealed record Heard(long At, string Node, NodeEvent Event, ResolverView? Resolver);

@@ -1,0 +1,115 @@
+using System.Globalization;
+using ActorLab.Agent;
+using static ActorLab.Applications.Phrases;
+
+namespace ActorLab.Applications;
+
+/// <summary>Explains the way from a missing heartbeat to a downed member.</summary>
+internal static class FailureSentences
+{
+    /// <summary>A silence is worth a sentence after this many heartbeat intervals, and after a second at the earliest.</summary>
+    private const double LateIntervals = 2;
+
+    private const long MinSilenceMillis = 1_000;
+
+    public static IEnumerable<AkkaSentence> Of(ClusterSide side, AkkaNode[] processes, List<ClusterSide> sides)
+    {
+        if (side.IsDowned)
+        {
+            yield break;
+        }
+
+        var unreachable = new List<string>();
+        foreach (var member in side.Gossip.Members)
+        {
+            if (member.Status is "Down" or "Exiting")
+            {
+                continue;
+            }
+
+            if (!member.IsReachable)
+            {
+                unreachable.Add(member.Node);
+            }
+            else if (Silence(side, member, Array.Find(processes, process => process.Name == member.Node)) is { } silence)
+            {
+                yield return side.Says(AkkaTopic.Detector, silence);
+            }
+        }
+
+        if (unreachable.Count > 0)
+        {
+            yield return side.Says(AkkaTopic.Downing, $"{Suspicions(side, unreachable)} {Downing(side)}");
+        }
+
+        foreach (var node in side.Nodes)
+        {
+            foreach (var refused in node.Refused)
+            {
+                if (sides.Exists(other => other.Nodes.Exists(peer => peer.Uid == refused.QuarantinedUid)))
+                {
+                    var text = $"{node.Node} has quarantined {refused.Peer}, and refuses its messages until it restarts with a new UID.";
+                    yield return side.Says(AkkaTopic.Quarantine, text);
+                }
+            }
+        }
+    }
+
+    /// <returns>Null if nothing is wrong with this member, which still counts as reachable.</returns>
+    private static string? Silence(ClusterSide side, GossipMember member, AkkaNode? process)
+    {
+        foreach (var node in side.Nodes)
+        {
+            var late = Math.Max(MinSilenceMillis, LateIntervals * node.Settings.HeartbeatMillis);
+            foreach (var (peer, silentMillis, phi) in node.Heartbeats)
+            {
+                if (silentMillis > late && peer == member.Node)
+                {
+                    var level = phi < node.Settings.Threshold
+                        ? string.Create(CultureInfo.InvariantCulture, $"is {phi:0.#}; at {node.Settings.Threshold}")
+                        : string.Create(CultureInfo.InvariantCulture, $"has passed {node.Settings.Threshold}, so");
+                    return $"{node.Node} has had no heartbeat from {peer} for {Seconds(silentMillis)}. "
+                        + $"Its level of suspicion, phi, {level} it marks {peer} as unreachable.";
+                }
+            }
+        }
+
+        return process switch
+        {
+            { Life: "down" } => $"{member.Node} has ended, but still counts as reachable until its heartbeats are missed.",
+            { Life: "paused" } => $"{member.Node} is paused, but still counts as reachable until its heartbeats are missed.",
+            _ => null,
+        };
+    }
+
+    private static string Suspicions(ClusterSide side, List<string> unreachable)
+    {
+        string[] observers =
+            [.. side.Gossip.Suspicions.Where(seen => unreachable.Contains(seen.Subject)).Select(seen => seen.Observer).Distinct()];
+        return observers.Length > 0 && !observers.Contains(side.View.Node)
+            ? $"{side.View.Node} sees {Listed(unreachable)} as unreachable, because {Listed(observers, "says", "say")} so in gossip."
+            : $"{side.View.Node} sees {Listed(unreachable)} as unreachable.";
+    }
+
+    private static string Downing(ClusterSide side) => (side.View.Settings.Downing, side.View.Resolver) switch
+    {
+        ("none", _) => "There is no downing provider, so an unreachable member stays until it returns, or you use cluster down.",
+        ("auto-down", _) => "With auto-down, the leader downs such members after a fixed time, even if they are still running.",
+        (_, { DownsAllInMillis: { } millis } resolver) when millis < resolver.DecidesInMillis =>
+            $"The cluster keeps changing, so unless it heals, the resolver downs all members {In(millis)} (down-all-when-unstable).",
+        (_, { IsResponsible: true, DecidesInMillis: { } millis } resolver) =>
+            $"If nothing changes, its resolver ({resolver.Strategy}) {Plan(resolver.WouldDecide)} {In(millis)}.",
+        ("resolver", _) => "Only the resolver of a leader that is Up decides, once nothing has changed for stable-after.",
+        (var provider, _) => $"The downing provider {provider} decides what happens.",
+    };
+
+    private static string Plan(string? decision) => decision switch
+    {
+        "DownUnreachable" => "downs the other side",
+        "DownReachable" => "downs its own side",
+        "DownAll" => "downs all members",
+        "DownIndirectlyConnected" => "downs the members that only some can reach",
+        "AcquireLeaseAndDownUnreachable" or "AcquireLeaseAndDownIndirectlyConnected" => "competes for the lease",
+        _ => "decides",
+    };
+}

@@ -1,0 +1,138 @@
+using ActorLab.Agent;
+using static ActorLab.Applications.Phrases;
+
+namespace ActorLab.Applications;
+
+/// <summary>Explains why a node has not yet joined, become Up, left or been removed.</summary>
+internal static class MembershipSentences
+{
+    public static IEnumerable<AkkaSentence> Of(ClusterSide side)
+    {
+        if (side.IsDowned)
+        {
+            string[] downed = [.. side.Names.Where(node => side.Member(node)?.Status == "Down")];
+            yield return side.Says(AkkaTopic.Membership, $"{Listed(downed, "is Down, and shuts itself", "are Down, and shut themselves")} down.");
+            yield break;
+        }
+
+        if (Array.FindAll(side.Gossip.Members, member => member.Status != "Up") is { Length: > 0 } changing)
+        {
+            foreach (var same in changing.GroupBy(member => member.Status, member => member.Node))
+            {
+                yield return OfStatus(side, same.Key, [.. same]);
+            }
+        }
+        else if (side.Gossip.Blockers.Length > 0)
+        {
+            yield return side.Says(AkkaTopic.Gossip, side.Unreachable.Length > 0
+                ? $"Gossip cannot converge {Until(side)}. Until then, the leader {side.Gossip.Leader} moves nobody to Up and removes nobody."
+                : $"Gossip has not converged yet: {Unseen(side)}.");
+        }
+    }
+
+    /// <returns>Null for a member, and for a process that is down.</returns>
+    public static AkkaSentence? OfOutsider(AkkaNode process, List<ClusterSide> sides)
+    {
+        var name = process.Name;
+        if (process.IsStale)
+        {
+            var state = process.Life == "paused" ? "is paused" : "does not answer the lab";
+            return new AkkaSentence(AkkaTopic.Outside, [name], $"{name} {state}, so its own view is unknown.");
+        }
+
+        return process.Snapshot switch
+        {
+            null when process.Life != "down" => new(AkkaTopic.Membership, [name], $"{name} is starting."),
+            { HasEnded: true } => new(AkkaTopic.Outside, [name], $"{name} has shut down its part of the cluster. It must restart to join."),
+            { Gossip.Members: [] } node => OfOldIncarnation(node, sides) ?? new(AkkaTopic.Membership, [name], WhyNotJoined(node, sides)),
+            _ => null,
+        };
+    }
+
+    private static AkkaSentence OfStatus(ClusterSide side, string status, string[] nodes)
+    {
+        var start = $"{Listed(nodes, "is", "are")} {status}";
+        var isJoining = status is "Joining" or "WeaklyUp";
+        if (isJoining && Shortage(side) is { } shortage)
+        {
+            return side.Says(AkkaTopic.BlockedJoin, $"{start}. Nobody becomes Up until {shortage}.");
+        }
+
+        var goal = isJoining ? "moved to Up" : status == "Leaving" ? "moved to Exiting" : "removed";
+        if (side.Unreachable.Length > 0)
+        {
+            return side.Says(isJoining ? AkkaTopic.BlockedJoin : AkkaTopic.Membership, $"{start}, and cannot be {goal} {Until(side)}.");
+        }
+
+        var when = status switch
+        {
+            "Exiting" => "after handing over and shutting down",
+            "Down" when nodes.Any(node => side.Member(node)!.IsReachable) => "once a failure detector misses the heartbeats",
+            _ when side.Gossip.Blockers.Length > 0 => $"once gossip converges: {Unseen(side)}",
+            _ => $"by the leader {side.Gossip.Leader}",
+        };
+        return side.Says(AkkaTopic.Membership, $"{start}, and will be {goal} {when}.");
+    }
+
+    private static string? Shortage(ClusterSide side)
+    {
+        foreach (var (needed, role) in side.View.Settings.Minimums)
+        {
+            var count = side.Gossip.Members.Count(member => role is null || member.Roles.Contains(role));
+            if (count < needed)
+            {
+                var withRole = role is null ? "" : $" with the role {role}";
+                return $"the cluster has {Counted(needed, "member")}{withRole}, as min-nr-of-members demands. It has {count}";
+            }
+        }
+
+        return null;
+    }
+
+    private static AkkaSentence? OfOldIncarnation(NodeSnapshot node, List<ClusterSide> sides)
+    {
+        var name = node.Node;
+        if (node.Joining?.FoundsInMillis is not null
+            || sides.Find(side => !side.IsDowned && side.Member(name) is { } member && member.Uid != node.Uid) is not { } cluster)
+        {
+            return null;
+        }
+
+        string[] others = [.. cluster.Unreachable.Where(other => other != name)];
+        return new AkkaSentence(AkkaTopic.BlockedJoin, [name], others.Length > 0
+            ? $"{name} cannot join {Until(others)}. The old incarnation of {name} must be removed first, and that needs convergence."
+            : $"{name} has restarted, and cannot join until its old incarnation is removed. That one is {cluster.Member(name)!.Status}.");
+    }
+
+    private static string WhyNotJoined(NodeSnapshot node, List<ClusterSide> sides)
+    {
+        var name = node.Node;
+        if (node.Joining is { Seeds: [] })
+        {
+            return $"{name} is in no cluster and has no seed nodes. It joins only through Cluster Bootstrap or a call of Join.";
+        }
+
+        if (node.Joining is not { IsAskingSeeds: true } joining)
+        {
+            return $"{name} waits to be welcomed into a cluster. If no welcome comes, it asks again after retry-unsuccessful-join-after.";
+        }
+
+        string[] seeds = [.. joining.Seeds.Where(seed => seed != name)];
+        if (joining.FoundsInMillis is { } millis)
+        {
+            return $"{name} is the first seed node. Unless it finds a cluster through {Listed(seeds)}, it forms a new one {In(millis)}.";
+        }
+
+        var waits = $"{name} waits for a seed node to let it in, and keeps asking {Listed(seeds)}.";
+        return sides.Count > 0 ? waits : $"{waits} Only the first seed node, {joining.Seeds[0]}, may form a new cluster.";
+    }
+
+    private static string Until(ClusterSide side) => Until(side.Unreachable);
+
+    private static string Until(string[] unreachable) => unreachable.Length == 1
+        ? $"until {unreachable[0]}, which is unreachable, returns or is downed"
+        : $"until {Listed(unreachable)}, which are unreachable, return or are downed";
+
+    private static string Unseen(ClusterSide side) => $"{side.View.Node} waits to hear that "
+        + $"{Listed([.. side.Gossip.Blockers.Select(blocker => blocker.Node)], "has", "have")} seen the newest state";
+}
