@@ -11,8 +11,6 @@ namespace ActorLab.Playground;
 /// <param name="report">Tells the page how far a long answer is.</param>
 internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
 {
-    private const int MaxSentence = 600;
-
     private readonly Valencies _valencies = new();
 
     /// <summary>By the name or alias of a scenario, the type that holds its algorithm. Only that algorithm is built.</summary>
@@ -28,22 +26,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
 
     private SteeredRun Steered => Run as SteeredRun ?? throw new BadInput("Only a run that you steer can do that.");
 
-    /// <summary>Takes a JSON object whose field <c>do</c> names the request. A refusal is an object with the field <c>error</c>.</summary>
-    public string Ask(string request)
-    {
-        try
-        {
-            return Answer(JsonNode.Parse(request)!) is { } answer ? FrameJson.Of(answer) : "{}";
-        }
-        catch (Exception error) when (error is not OutOfMemoryException)
-        {
-            var cause = error is TargetInvocationException or TypeInitializationException ? error.GetBaseException() : error;
-            var sentence = cause is BadInput or CommandFailed or FormatException or ArgumentException or NotSupportedException
-                ? cause.Message
-                : $"The code threw {cause.GetType().Name}: {cause.Message}";
-            return FrameJson.Of(new JsonObject { ["error"] = SafeText.Shorten(sentence, MaxSentence) });
-        }
-    }
+    public string Ask(string request) => Requests.Answer(request, Answer);
 
     private object? Answer(JsonNode request) => request.Text("do") switch
     {

@@ -19,8 +19,11 @@ internal static class Descriptions
             [.. VariantsOf(algorithms, run.Subject.Palette)],
             scenario?.Faults is { } faults ? new BudgetFrame(faults.Crashes, faults.Drops, faults.Duplicates) : null,
             [.. settings],
-            [.. run.Palettes.Palettes.Select(palette => new PaletteFrame(palette.Name, [.. palette.Commands.Select(CommandOf)]))]);
+            Of(run.Palettes));
     }
+
+    public static PaletteFrame[] Of(PaletteSet palettes) =>
+        [.. palettes.Palettes.Select(palette => new PaletteFrame(palette.Name, [.. palette.Commands.Select(CommandOf)]))];
 
     /// <summary>The algorithm's scenarios and their mutants, or else the model alone.</summary>
     private static IEnumerable<string> VariantsOf(AlgorithmSet algorithms, string name) => algorithms.All

@@ -1,11 +1,10 @@
-using System.Globalization;
 using ActorLab.Simulation;
 
 namespace ActorLab.Playground;
 
 /// <summary>
 /// A run of the simulator that a person watches and disturbs. Each instant at which something comes due is a moment, reached by the
-/// empty move. A command is a move of its own, written as its time and its line, such as <c>@1500 node kill n1</c>.
+/// empty move. A command is a <see cref="TimedMove"/>.
 /// </summary>
 internal sealed class WatchedRun : Run
 {
@@ -48,9 +47,8 @@ internal sealed class WatchedRun : Run
     }
 
     /// <summary>The line of a move; null if it only lets time pass.</summary>
-    public static string? CommandOf(string move) => move != TimePasses && Parse(move).Line is not ("" or RoundWaits) and var line
-        ? line
-        : null;
+    public static string? CommandOf(string move) =>
+        move != TimePasses && TimedMove.Parse(move).Line is not ("" or RoundWaits) and var line ? line : null;
 
     /// <summary>Answers a line that only reads, without a move. Returns null for other commands.</summary>
     /// <exception cref="BadInput">It is not a command.</exception>
@@ -59,7 +57,7 @@ internal sealed class WatchedRun : Run
     public override void Obey(string line, long time)
     {
         var scene = Now.Scene;
-        Take(MoveOf(Math.Clamp(time, scene.Time, (scene.NextDue ?? scene.Time + 1) - 1), line.Trim()));
+        Take(TimedMove.Of(Math.Clamp(time, scene.Time, (scene.NextDue ?? scene.Time + 1) - 1), line.Trim()));
     }
 
     public override void Step()
@@ -88,26 +86,16 @@ internal sealed class WatchedRun : Run
             return false;
         }
 
-        Take(Now.Scene.NextChange == Now.Scene.NextDue ? TimePasses : MoveOf(Now.Scene.Time, RoundWaits));
+        Take(Now.Scene.NextChange == Now.Scene.NextDue ? TimePasses : TimedMove.Of(Now.Scene.Time, RoundWaits));
         return true;
     }
 
     /// <summary>Only the commands and the time of the end: a link still opens when the simulator takes other steps in between.</summary>
-    public override IEnumerable<string> Stored(Moment moment)
-    {
-        List<string> moves = [MoveOf(moment.Scene.Time, "")];
-        for (var earlier = moment.LastMove; earlier is not null; earlier = earlier.Before?.LastMove)
-        {
-            moves.Add(earlier.Move);
-        }
-
-        moves.Reverse();
-        return moves;
-    }
+    public override IEnumerable<string> Stored(Moment moment) => TimedMove.UpTo(moment, moment.Scene.Time);
 
     public override void Restore(string move)
     {
-        var (time, line) = Parse(move);
+        var (time, line) = TimedMove.Parse(move);
         while (Now.Scene is { Ending: null, NextDue: { } due } && due <= time)
         {
             Take(TimePasses);
@@ -115,7 +103,7 @@ internal sealed class WatchedRun : Run
 
         if (line != "")
         {
-            Take(MoveOf(Math.Max(time, Now.Scene.Time), line));
+            Take(TimedMove.Of(Math.Max(time, Now.Scene.Time), line));
         }
     }
 
@@ -134,21 +122,11 @@ internal sealed class WatchedRun : Run
         var live = LiveAt(from);
         var (time, line) = move == TimePasses
             ? (from.Scene.NextDue ?? throw new BadInput("Nothing more will happen by itself."), "")
-            : Parse(move);
+            : TimedMove.Parse(move);
         _live = null; // a command that is refused may have done a part of its work
         var lines = RanLines.During(() => live.Do(time, line));
         _live = live;
         return live.Look(from.Scene, lines, CommandOf(move));
-    }
-
-    private static string MoveOf(long time, string line) => string.Create(CultureInfo.InvariantCulture, $"@{time} {line}").TrimEnd();
-
-    private static (long Time, string Line) Parse(string move)
-    {
-        var parts = move.Split(' ', 2);
-        return parts[0] is ['@', .. var digits] && long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var time)
-            ? (time, parts.ElementAtOrDefault(1) ?? "")
-            : throw new BadInput($"\"{SafeText.Shorten(move, 60)}\" is not a move of a watched run.");
     }
 
     private LiveSimulation LiveAt(Moment moment)
@@ -166,7 +144,7 @@ internal sealed class WatchedRun : Run
         var live = new LiveSimulation(Subject, simulator, _commands);
         foreach (var move in Stored(to))
         {
-            var (time, line) = Parse(move);
+            var (time, line) = TimedMove.Parse(move);
             live.Do(time, line);
         }
 

@@ -1,3 +1,5 @@
+using System.Reflection;
+
 namespace ActorLab.Seeded;
 
 /// <summary>
@@ -23,4 +25,14 @@ internal sealed class HookAttribute : Attribute
 
     /// <summary>Whether the hook runs after .NET's own code. It gets any result before the arguments, and returns one.</summary>
     public bool IsAfter { get; init; }
+
+    /// <summary>The hooks of one class, each with the method that it replaces.</summary>
+    public static IEnumerable<(MethodInfo Method, HookSite Site)> SitesOf(Type owner) =>
+        from method in owner.GetMethods().OrderBy(one => one.Name, StringComparer.Ordinal)
+        from hook in method.GetCustomAttributes<HookAttribute>().OrderBy(one => $"{one.Target}", StringComparer.Ordinal).Index()
+        let site = new HookSite(FieldOf(method, hook.Index), hook.Item.Target, hook.Item.IsBefore, hook.Item.ChangesThis, hook.Item.IsAfter)
+        select (method, site with { ParameterCount = method.GetParameters().Length });
+
+    /// <summary>The name of the field that points to a hook, for one of its targets.</summary>
+    public static string FieldOf(MethodInfo hook, int target) => $"{hook.DeclaringType!.Name}_{hook.Name}{target}";
 }

@@ -20,13 +20,7 @@ internal static class Hooks
 
     /// <summary>The hooks for a version of .NET, each with the method that it replaces.</summary>
     public static IEnumerable<(MethodInfo Method, HookSite Site)> For(Version runtime, bool isUnix) =>
-        from owner in Owners
-        from method in owner.GetMethods().OrderBy(one => one.Name, StringComparer.Ordinal)
-        from hook in method.GetCustomAttributes<HookAttribute>().OrderBy(one => $"{one.Target}", StringComparer.Ordinal).Index()
-        where hook.Item.Target.IsExpectedIn(runtime, isUnix)
-        let name = $"{owner.Name}_{method.Name}{hook.Index}"
-        let site = new HookSite(name, hook.Item.Target, hook.Item.IsBefore, hook.Item.ChangesThis, hook.Item.IsAfter)
-        select (method, site with { ParameterCount = method.GetParameters().Length });
+        Owners.SelectMany(HookAttribute.SitesOf).Where(hook => hook.Site.Target.IsExpectedIn(runtime, isUnix));
 
     /// <summary>Call it once, at the start of a process that runs on the <see cref="PrivateRuntime"/>.</summary>
     /// <exception cref="CannotSimulate">A private member is missing, or a hook has no effect.</exception>

@@ -46,8 +46,9 @@ internal static class Patcher
             Fix(Find(core, DotNetInternals.Member(DotNetInternals.StringHashSeed)), Instruction.Create(OpCodes.Ldc_I8, 0x5EED5EED5EEDL));
             Fix(Find(core, DotNetInternals.Member(DotNetInternals.HashCodeSeed)), Instruction.Create(OpCodes.Ldc_I4, 0x5EED));
 
-            // Otherwise a seed would depend on whether the real machine has IPv6.
-            foreach (var row in new[] { DotNetInternals.SocketsHaveFamily, DotNetInternals.NamesHaveFamily }.Select(DotNetInternals.Member))
+            // Otherwise a seed would depend on whether the real machine has IPv6. A browser has no sockets to patch.
+            var families = new[] { DotNetInternals.SocketsHaveFamily, DotNetInternals.NamesHaveFamily }.Select(DotNetInternals.Member);
+            foreach (var row in families.Where(row => modules.ContainsKey(row.Assembly)))
             {
                 Fix(Find(modules[row.Assembly], row), Instruction.Create(OpCodes.Ldc_I4_1));
             }

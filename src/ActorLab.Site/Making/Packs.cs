@@ -14,6 +14,7 @@ namespace ActorLab.Playground;
 /// <remarks>
 /// The page starts with <c>runtime</c> and <c>lean</c>, which is trimmed to what the lab's own algorithms use. For a reader's code and for
 /// files it takes <c>whole</c> instead, and it adds the others when the engine misses one of their assemblies.
+/// Akka.Cluster runs on <c>runtime</c> and <c>akka</c> alone.
 /// Size does not matter on loopback, so only a published site is trimmed and compressed.
 /// </remarks>
 internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
@@ -47,7 +48,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 
     /// <summary>The assemblies of other people's packages.</summary>
     public static IEnumerable<string> Libraries => Engine.Concat(Signatures).Concat(Exhibits).Concat(CommandLine).Concat(Compiler)
-        .Where(name => !name.StartsWith("ActorLab.", StringComparison.Ordinal));
+        .Union(AkkaPack.Assemblies).Where(name => !name.StartsWith("ActorLab.", StringComparison.Ordinal));
 
     /// <summary>Adds the packs to the site, and returns their list for the page.</summary>
     public JsonObject Add()
@@ -60,6 +61,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
             ("lean", [.. whole.Where(file => file.Name != NotInLean), .. signatures]),
             ("runtime", runtime), ("whole", whole), ("signatures", signatures),
             ("exhibits", FilesOf(Exhibits)), ("commands", FilesOf(CommandLine)), ("compiler", FilesOf(Compiler)),
+            ("akka", [.. whole.Where(file => file.Name != NotInLean), .. FilesOf(AkkaPack.Assemblies)]),
         ];
         return new JsonObject(packs.Select(pack => KeyValuePair.Create(pack.Name, (JsonNode?)Add(pack.Name, pack.Files))));
 
@@ -80,19 +82,23 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
         }
         else
         {
-            site.Add(path, () => Compress(files, CompressionLevel.NoCompression));
+            site.Add(path, () => Compress(name == "akka" ? AkkaPack.WithHooks(files) : files, CompressionLevel.NoCompression));
         }
 
-        var assemblies = files.Where(file => name != "lean" && file.Name.EndsWith(".dll", StringComparison.Ordinal));
+        var assemblies = files.Where(file => name is not ("lean" or "akka") && file.Name.EndsWith(".dll", StringComparison.Ordinal));
         return new JsonObject { ["file"] = path, ["assemblies"] = assemblies.ToJson(file => Path.GetFileNameWithoutExtension(file.Name)) };
     }
 
     private byte[] Smallest(string name, List<SiteFile> files) => name switch
     {
-        "lean" => Compress([.. Trimmer.Trim(inputs, files, Untrimmed).Select(MetadataColumns.Transpose)], CompressionLevel.SmallestSize),
+        "lean" => Trimmed(files, Untrimmed),
+        "akka" => Trimmed(AkkaPack.WithHooks(files), AkkaPack.Untrimmed),
         "runtime" => Compress(files, CompressionLevel.SmallestSize),
         _ => Compress(files, CompressionLevel.Optimal),
     };
+
+    private byte[] Trimmed(List<SiteFile> files, string[] roots) =>
+        Compress([.. Trimmer.Trim(inputs, files, roots).Select(MetadataColumns.Transpose)], CompressionLevel.SmallestSize);
 
     private static byte[] Compress(List<SiteFile> files, CompressionLevel level)
     {

@@ -26,6 +26,12 @@ const SECONDS_TO_START = 120;
  */
 const needsWhole = ({ do: what, assembly, saved }) => what === "read" || what === "schedule" || Boolean(assembly ?? saved?.setup.file);
 
+/** @param {Set<string>} packs Adds the one that has .NET's libraries. Akka's has its own copy of those. */
+function withLibraries(packs) {
+  if (packs.has("akka")) return packs;
+  return packs.size > 0 ? new Set(["whole", ...packs]) : ["lean"];
+}
+
 export class Engine {
   /** @type {HTMLIFrameElement | undefined} */
   #frame;
@@ -102,7 +108,7 @@ export class Engine {
   async #start(next, patience) {
     const frame = make("iframe", { src: "play/sandbox.html", sandbox: "allow-scripts", hidden: "" });
     const loaded = new Promise(resolve => frame.addEventListener("load", resolve, { once: true }));
-    const names = ["runtime", ...this.packs.size > 0 ? new Set(["whole", ...this.packs]) : ["lean"]];
+    const names = ["runtime", ...withLibraries(this.packs)];
     this.#started = [...this.packs];
     this.#frame = frame;
     this.#port = Promise.all([loadEngine(names), loaded]).then(([[worker, ...packs]]) => {

@@ -1,4 +1,4 @@
-// The engine's thread. It starts .NET from the packs that it is given, and passes requests to ActorLab.Playground.Engine.
+// The engine's thread. It starts .NET from the packs that it is given, and passes requests to the engine in them.
 // It is a script, not a module: the sandbox makes it from a blob.
 
 /** .NET's modules build addresses from their own, and a blob's will not do. Nothing is loaded from this one. */
@@ -52,8 +52,9 @@ async function startEngine(files, page) {
   const [loader, runtime, native] = await Promise.all(["dotnet.js", "dotnet.runtime.js", "dotnet.native.js"].map(load));
   const wasm = new Response(files.get("dotnet.native.wasm"), { headers: { "Content-Type": "application/wasm" } });
   const assemblies = [...files].filter(([name]) => name.endsWith(".dll")).map(([name, buffer]) => ({ name, virtualPath: name, buffer }));
+  const project = files.has("ActorLab.BrowserCluster.dll") ? "BrowserCluster" : "Playground";
   const dotnet = await loader.dotnet.withConfig({
-    mainAssemblyName: "ActorLab.Playground",
+    mainAssemblyName: `ActorLab.${project}`,
     globalizationMode: "invariant",
     debugLevel: 0,
     resources: {
@@ -75,7 +76,7 @@ async function startEngine(files, page) {
       return new Uint8Array(file ?? new ArrayBuffer(0));
     },
   });
-  return (await dotnet.getAssemblyExports("ActorLab.Playground")).ActorLab.Playground.Browser.Ask;
+  return (await dotnet.getAssemblyExports(`ActorLab.${project}`)).ActorLab[project].Browser.Ask;
 }
 
 addEventListener("message", ({ data: packs, ports: [page] }) => {

@@ -1,13 +1,21 @@
 namespace ActorLab.Agent;
 
 /// <summary>This node's links to the other nodes.</summary>
-internal sealed class PeerLinks(AgentConfig config)
+/// <param name="self">This node.</param>
+/// <param name="ports">Of each node's remoting.</param>
+/// <param name="isOfNode">Whether a node listens at a host and port.</param>
+internal sealed class PeerLinks(string self, Dictionary<string, int> ports, Func<string?, int?, bool> isOfNode)
 {
     private readonly Dictionary<int, PeerLink> _byPort =
-        config.Ports.Where(node => node.Key != config.Node).ToDictionary(node => node.Value, node => new PeerLink(node.Key));
+        ports.Where(node => node.Key != self).ToDictionary(node => node.Value, node => new PeerLink(node.Key));
 
     /// <summary>The link between the actor systems of this process. No fault strikes it.</summary>
-    private readonly PeerLink _own = new(config.Node);
+    private readonly PeerLink _own = new(self);
+
+    public PeerLinks(AgentConfig config)
+        : this(config.Node, config.Ports, (host, port) => config.SystemAt(host, port) is not null)
+    {
+    }
 
     public IEnumerable<PeerLink> All => _byPort.Values;
 
@@ -16,9 +24,9 @@ internal sealed class PeerLinks(AgentConfig config)
 
     public Action<string, ReadOnlyMemory<byte>>? Received { get; set; }
 
-    public PeerLink? At(string? host, int? port) => config.SystemAt(host, port) is null ? null : At(port);
+    public PeerLink? At(string? host, int? port) => isOfNode(host, port) ? At(port) : null;
 
-    public PeerLink? At(int? port) => port == config.Ports[config.Node] ? _own : _byPort.GetValueOrDefault(port ?? 0);
+    public PeerLink? At(int? port) => port == ports[self] ? _own : _byPort.GetValueOrDefault(port ?? 0);
 }
 
 /// <summary>The faults of the link to one node, and what they did. Safe for any thread.</summary>

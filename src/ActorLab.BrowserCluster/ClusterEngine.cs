@@ -1,0 +1,113 @@
+using System.Text.Json.Nodes;
+using ActorLab.Applications;
+using ActorLab.Bank;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Playground;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>What the reader is told about a text of settings.</summary>
+internal sealed record SettingsReport(string Text, string? ForLink, List<Setting> Used, List<IgnoredSetting> Ignored);
+
+/// <summary>How a run has gone up to the moment that is shown. Its events come oldest first.</summary>
+internal sealed record RunReport(string TraceHash, RequestTotals Requests, AkkaEvent[] Events);
+
+/// <summary>Answers the page's requests, in the protocol of the algorithms' <see cref="Engine"/>. It holds one run.</summary>
+internal sealed class ClusterEngine(Action<string> report)
+{
+    private const int MaxMomentsAtOnce = 20;
+
+    private ClusterRun? _run;
+
+    private ClusterRun Run => _run ?? throw new BadInput("No run is open.");
+
+    public object? Answer(JsonNode request) => request.Text("do") switch
+    {
+        "use" => null,
+        "open" => Open(request.Object("saved")),
+        "settings" => Examine(request.TextOrNull("hocon")),
+        "report" => new RunReport($"{Run.Now.TraceHash:x16}", Run.Now.Requests, [.. Run.Now.Path().SelectMany(moment => moment.News)]),
+        "command" => Obey(request.Text("line")),
+        var move => Move(move, request),
+    };
+
+    private static SettingsReport Examine(string? hocon)
+    {
+        var settings = new NodeSettings(hocon);
+        return new SettingsReport(hocon ?? BankSettings.Editable, settings.ForLink, settings.Used, settings.Ignored);
+    }
+
+    private Frame Open(JsonObject saved)
+    {
+        var branches = saved.List("branches").Select(moves => moves.Texts("A branch")).Take(ClusterRun.MaxBranches).ToList();
+        var branch = saved.Count("branch") ?? 0;
+        var at = saved.Count("at") ?? int.MaxValue;
+        string? trouble = null;
+        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")), report);
+        foreach (var moves in branches)
+        {
+            Run.GoTo(0);
+            foreach (var move in moves)
+            {
+                try
+                {
+                    Run.Restore(move);
+                }
+                catch (Exception error) when (error is BadInput or CommandFailed)
+                {
+                    // With other settings, a node may be down at the time of a command. The later faults still matter.
+                    trouble ??= $"A step at {Run.Now.Name} was left out. {error.Message}";
+                }
+            }
+        }
+
+        Run.Choose(branch);
+        Run.GoTo(at);
+        return ClusterFrames.Of(Run) with { About = ClusterFrames.About(Run), Trouble = trouble };
+    }
+
+    private Frame Obey(string line)
+    {
+        var reply = Replies.Of(Run.Obey(line));
+        return ClusterFrames.Of(Run) with { Reply = reply };
+    }
+
+    private Frame Move(string move, JsonNode request)
+    {
+        switch (move)
+        {
+            case "next" or "step":
+                Advance(Math.Min(request.Count("count") ?? 1, MaxMomentsAtOnce));
+                break;
+            case "stay":
+                break;
+            case "back":
+                Run.GoTo(Run.Now.Number - 1);
+                break;
+            case "go":
+                Run.GoTo(request.Number("time") is { } time ? Run.Branch.Count(moment => moment.Time <= time) - 1 : request.Count("to") ?? 0);
+                break;
+            case "branch":
+                Run.Choose(request.Count("number") ?? 0);
+                break;
+            case "take":
+                Run.Take(ClusterRun.TimePasses);
+                break;
+            default:
+                throw new FormatException($"The engine cannot {move}.");
+        }
+
+        return ClusterFrames.Of(Run);
+    }
+
+    /// <summary>A page in a hurry asks for several moments at once, but still sees each one that has an event.</summary>
+    private void Advance(int moments)
+    {
+        do
+        {
+            Run.Next();
+        }
+        while (--moments > 0 && Run.Now.News.Length == 0);
+    }
+}

@@ -1,0 +1,199 @@
+using System.Runtime.CompilerServices;
+using ActorLab.Seeded;
+using Akka.Actor;
+using Akka.Actor.Internal;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>
+/// Runs the work of all nodes on one thread, in first-come order. When no work is ready, time jumps to the next timer.
+/// The simulated machine's <see cref="World"/> parks a real thread for each wait, which a browser cannot do.
+/// </summary>
+internal sealed class EventLoop
+{
+    private const int MaxStepsAtOnce = 500_000;
+    private const ulong HashPrime = 1_099_511_628_211;
+
+    private static readonly ExecutionContext NoContext = ExecutionContext.Capture()!;
+
+    private readonly Queue<Work> _ready = new();
+    private readonly PriorityQueue<Work, long> _timers = new();
+    private readonly ulong _seed;
+    private Dice _latencies;
+    private long _now;
+    private long _steps;
+    private long _drawsInStep;
+
+    /// <summary>Replaces the loop before it, which must not run again.</summary>
+    public EventLoop(long seed)
+    {
+        _seed = (ulong)seed;
+        _latencies = new Dice(_seed);
+        Process = Driver;
+        Current = this;
+    }
+
+    public static EventLoop Current { get; private set; } = null!;
+
+    /// <summary>Owns the work of the network and of the lab. No fault strikes it.</summary>
+    public LoopProcess Driver { get; } = new();
+
+    /// <summary>The process whose step is running.</summary>
+    public LoopProcess Process { get; private set; }
+
+    public TimeSpan Now => new(_now);
+
+    /// <summary>Of the time of every step, and of every packet's bytes.</summary>
+    public ulong TraceHash { get; private set; }
+
+    /// <summary>For each of .NET's timers that is set, its next alarm.</summary>
+    public Dictionary<object, Alarm> Alarms { get; } = new(ReferenceEqualityComparer.Instance);
+
+    /// <summary>Makes an <see cref="Action"/>, a task or an item of the thread pool ready to run.</summary>
+    public void Post(LoopProcess owner, object work) => _ready.Enqueue(new Work(owner, work));
+
+    public void After(TimeSpan delay, LoopProcess owner, Action work) => Arm(delay, new Work(owner, work));
+
+    public void After(TimeSpan delay, LoopProcess owner, Alarm work) => Arm(delay, new Work(owner, work));
+
+    /// <summary>Does something at once, as another process.</summary>
+    public void As(LoopProcess other, Action work)
+    {
+        var own = Process;
+        Process = other;
+        try
+        {
+            work();
+        }
+        finally
+        {
+            Process = own;
+        }
+    }
+
+    public void Resume(LoopProcess process)
+    {
+        foreach (var work in process.Held ?? [])
+        {
+            Post(process, work);
+        }
+
+        process.Held = null;
+    }
+
+    public TimeSpan DrawUpTo(TimeSpan limit) => _latencies.UpTo(limit);
+
+    /// <inheritdoc cref="World.Fill"/>
+    public void Fill(Span<byte> bytes)
+    {
+        var dice = new Dice(Dice.Scramble(~_seed) + (ulong)((_steps << 24) + _drawsInStep++));
+        foreach (ref var value in bytes)
+        {
+            value = (byte)dice.Next();
+        }
+    }
+
+    public void AddToTrace(ulong value) => TraceHash = (TraceHash ^ value) * HashPrime;
+
+    /// <summary>
+    /// Takes steps until the deadline, or until the condition holds. A step that blocks calls this too. The other work then runs on top
+    /// of its stack, so an outer wait cannot end before an inner one.
+    /// </summary>
+    /// <exception cref="TimeoutException">There is too much work to get there.</exception>
+    public void RunUntil(TimeSpan deadline, Func<bool>? isDone = null)
+    {
+        var process = Process;
+        var caller = ThreadContext.Capture();
+        var limit = _steps + MaxStepsAtOnce;
+        new ThreadContext(null, null, null, NoContext).Restore();
+        try
+        {
+            while (isDone?.Invoke() != true && Next(deadline.Ticks) is { } work)
+            {
+                Run(work);
+                if (_steps > limit)
+                {
+                    throw new TimeoutException($"The nodes took {MaxStepsAtOnce:N0} steps without a rest, which is too much for a page.");
+                }
+            }
+        }
+        finally
+        {
+            Process = process;
+            caller.Restore();
+        }
+    }
+
+    private void Arm(TimeSpan delay, Work work) => _timers.Enqueue(work, _now + Math.Min(delay.Ticks, long.MaxValue / 2));
+
+    private Work? Next(long deadline)
+    {
+        if (_ready.TryDequeue(out var work))
+        {
+            return work;
+        }
+
+        if (_timers.TryPeek(out _, out var due) && due <= deadline)
+        {
+            _now = Math.Max(_now, due);
+            return _timers.Dequeue();
+        }
+
+        _now = Math.Max(_now, deadline);
+        return null;
+    }
+
+    private void Run(Work work)
+    {
+        if (work.Owner.IsDead)
+        {
+            return;
+        }
+
+        if (work.Owner.Held is { } held)
+        {
+            held.Add(work.Item);
+            return;
+        }
+
+        Process = work.Owner;
+        _steps++;
+        _drawsInStep = 0;
+        AddToTrace((ulong)_now);
+        switch (work.Item)
+        {
+            case Action action:
+                action();
+                break;
+            case Task task:
+                ExecuteFromThreadPool(task, Thread.CurrentThread);
+                break;
+            default:
+                ((IThreadPoolWorkItem)work.Item).Execute();
+                break;
+        }
+    }
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method)]
+    private static extern void ExecuteFromThreadPool(Task task, Thread thread);
+
+    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "t_currentTask")]
+    private static extern ref Task? CurrentTask(Task? owner);
+
+    private sealed record Work(LoopProcess Owner, object Item);
+
+    /// <summary>What a thread knows about its current work. The steps that run during a wait must not inherit it.</summary>
+    private sealed record ThreadContext(ActorCell? Cell, Task? Task, SynchronizationContext? Synchronization, ExecutionContext? Execution)
+    {
+        public static ThreadContext Capture() =>
+            new(InternalCurrentActorCellKeeper.Current, CurrentTask(null), SynchronizationContext.Current, ExecutionContext.Capture());
+
+        public void Restore()
+        {
+            InternalCurrentActorCellKeeper.Current = Cell;
+            CurrentTask(null) = Task;
+            SynchronizationContext.SetSynchronizationContext(Synchronization);
+            ExecutionContext.Restore(Execution ?? NoContext);
+        }
+    }
+}

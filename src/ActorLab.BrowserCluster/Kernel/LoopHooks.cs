@@ -1,0 +1,125 @@
+using System.Diagnostics;
+using System.Reflection;
+using System.Security.Cryptography;
+using ActorLab.Seeded;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>
+/// Gives .NET's thread pool, timers, clocks and random numbers to the <see cref="EventLoop"/>. The site diverts these methods in its copy
+/// of the browser's runtime, with the simulated machine's <see cref="Patcher"/>.
+/// </summary>
+internal static unsafe class LoopHooks
+{
+    private const uint Never = uint.MaxValue;
+    private const string Cryptography = "System.Security.Cryptography";
+
+    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(1);
+
+    private static EventLoop Loop => EventLoop.Current;
+
+    /// <summary>From now on this runtime has only virtual time. A loop must exist.</summary>
+    public static void Install()
+    {
+        Thread.GetCurrentProcessorId(); // The first call spins until the stopwatch moves.
+        var table = typeof(object).Assembly.GetType(HookSwitch.AddedClass)
+            ?? throw new NotSupportedException("Akka runs on one thread only in the playground's copy of .NET.");
+        foreach (var hook in typeof(LoopHooks).GetMethods(BindingFlags.Public | BindingFlags.Static))
+        {
+            table.GetField(HookAttribute.FieldOf(hook, 0))?.SetValue(null, hook.MethodHandle.GetFunctionPointer());
+        }
+
+        table.GetField(nameof(HookSwitch.IsOn))!.SetValue(null, true);
+    }
+
+    [Hook(DotNetInternals.Enqueue)]
+    public static void Enqueue(object queue, object work, bool isGlobal) => Loop.Post(Loop.Process, work);
+
+    [Hook(DotNetInternals.ChangeTimer)]
+    public static bool ChangeTimer(object timer, uint due, uint period)
+    {
+        if (due == Never)
+        {
+            CloseTimer(timer);
+            return true;
+        }
+
+        var alarm = new TimerAlarm(timer, period);
+        Loop.Alarms[timer] = alarm;
+        Loop.After(TimeSpan.FromMilliseconds(due), Loop.Process, alarm);
+        return true;
+    }
+
+    [Hook("System.Threading.TimerQueueTimer", "Dispose()", IsBefore = true)]
+    public static void CloseTimer(object timer) => Loop.Alarms.Remove(timer);
+
+    /// <inheritdoc cref="TimeHooks.KeepTimer"/>
+    [Hook(DotNetInternals.HoldTimer, IsBefore = true)]
+    public static void KeepTimer(object holder, ref byte timer) => TimeHooks.KeepTimer(holder, ref timer);
+
+    [Hook("System.Diagnostics.Stopwatch", "GetTimestamp()")]
+    public static long Timestamp() => Loop.Now.Ticks * (Stopwatch.Frequency / TimeSpan.TicksPerSecond);
+
+    /// <summary>The run begins at the Unix epoch, so the times that nodes report are those of the page's clock.</summary>
+    [Hook("System.DateTime", "get_UtcNow()")]
+    public static DateTime UtcNow() => DateTime.UnixEpoch + Loop.Now;
+
+    [Hook("System.Environment", "get_TickCount64()")]
+    public static long TickCount64() => (Loop.Now.Ticks + TimeSpan.TicksPerDay) / TimeSpan.TicksPerMillisecond;
+
+    [Hook("System.Environment", "get_TickCount()")]
+    public static int TickCount() => (int)TickCount64();
+
+    [Hook(DotNetInternals.RandomBytes)]
+    public static void RandomBytes(byte* buffer, int length) => Loop.Fill(new Span<byte>(buffer, length));
+
+    [Hook("Interop", "GetCryptographicallySecureRandomBytes(Byte*,Int32)")]
+    public static void GuidBytes(byte* buffer, int length) => RandomBytes(buffer, length);
+
+    [Hook(DotNetInternals.SecretBytes)]
+    public static void SecretBytes(byte* buffer, int length) => RandomBytes(buffer, length);
+
+    /// <summary>Every wait for a task ends up here.</summary>
+    [Hook("System.Threading.ManualResetEventSlim", "Wait(Int32,CancellationToken)")]
+    public static bool Wait(object signal, int millis, CancellationToken token)
+    {
+        var awaited = (ManualResetEventSlim)signal;
+        var hasLimit = millis != Timeout.Infinite;
+        var deadline = Loop.Now + (hasLimit ? TimeSpan.FromMilliseconds(millis) : LongestWait);
+        Loop.RunUntil(deadline, () => awaited.IsSet || token.IsCancellationRequested);
+        token.ThrowIfCancellationRequested();
+        if (!awaited.IsSet && !hasLimit)
+        {
+            throw new TimeoutException("It has blocked for a minute, and a browser has no other thread to go on with.");
+        }
+
+        return awaited.IsSet;
+    }
+
+    /// <summary>A spinning wait sleeps for at most a millisecond, and must not let other work in.</summary>
+    [Hook("System.Threading.Thread", "Sleep(Int32)")]
+    public static void Sleep(int millis)
+    {
+        if (millis > 1)
+        {
+            Loop.RunUntil(Loop.Now + TimeSpan.FromMilliseconds(millis));
+        }
+    }
+
+    [Hook($"{Cryptography}.MD5", "Create()", Cryptography)]
+    public static MD5 CreateMd5() => new ManagedMd5();
+
+    private sealed class TimerAlarm(object timer, uint period) : Alarm
+    {
+        public override bool IsOff => !Loop.Alarms.TryGetValue(timer, out var next) || next != this;
+
+        public override void Execute()
+        {
+            if (!IsOff)
+            {
+                ChangeTimer(timer, period == 0 ? Never : period, period);
+                ((IThreadPoolWorkItem)timer).Execute();
+            }
+        }
+    }
+}

@@ -1,0 +1,11 @@
+namespace ActorLab.BrowserCluster;
+
+/// <summary>The owner of some of an <see cref="EventLoop"/>'s work. It can be paused and killed, as a real process can.</summary>
+internal class LoopProcess
+{
+    /// <summary>The work that has become ready during a pause; null while it runs.</summary>
+    public List<object>? Held { get; set; }
+
+    /// <summary>The work of a dead process is thrown away.</summary>
+    public bool IsDead { get; set; }
+}

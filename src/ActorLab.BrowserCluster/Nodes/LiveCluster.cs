@@ -1,0 +1,116 @@
+using ActorLab.Agent;
+using ActorLab.Applications;
+using ActorLab.Core;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>The nodes of one run, with their faults, their customers and their judges. It only goes forward, and a new one ends it.</summary>
+internal sealed class LiveCluster
+{
+    private static readonly TimeSpan StartsWithin = TimeSpan.FromMilliseconds(400);
+
+    private readonly Dictionary<Akka.Actor.Address, LoopTransport> _listeners = [];
+    private readonly SharedDatabase _database = new();
+    private readonly OrderedDictionary<string, RunningNode> _nodes = [];
+    private readonly NodeJudges _judges = new();
+    private readonly NodeSettings _settings;
+    private readonly string[] _firstNodes;
+    private readonly Customers _customers;
+
+    /// <summary>Taken since the last look. A node's last one has the news of its end.</summary>
+    private readonly List<NodeSnapshot> _snapshots = [];
+
+    public LiveCluster(ClusterSetup setup, NodeSettings settings)
+    {
+        Loop = new EventLoop(setup.Seed);
+        SharedStatics.Reset(setup.Seed);
+        AgentEvent.Sink = (kind, subject, text) => _judges.Hear(NodeProcess.Current.Name, new AgentEvent(Reported.Now, kind, subject, text));
+        Users = new AppWatch(_judges, startsEmpty: true);
+        _customers = new Customers(Loop, setup, Users);
+        _settings = settings;
+        _firstNodes = [.. NodeAddresses.Ports.Keys.Take(setup.Nodes)];
+        Array.ForEach(_firstNodes, Start);
+    }
+
+    public EventLoop Loop { get; }
+
+    public AppWatch Users { get; }
+
+    public ClusterWatch Inspector { get; } = new();
+
+    public FaultPlan Faults { get; private set; } = FaultPlan.None;
+
+    /// <summary>The newest process of each node, which may have ended.</summary>
+    public IReadOnlyList<RunningNode> Nodes => _nodes.Values;
+
+    public Set<NodeId> Ids => [.. _nodes.Keys.Select(name => new NodeId(name))];
+
+    public RunningNode this[string name] => _nodes[name];
+
+    public void Start(string name)
+    {
+        var node = new RunningNode(Loop, new NodeProcess(name, _listeners, _database));
+        _nodes[name] = node;
+        Obey(Faults);
+        Loop.After(Loop.DrawUpTo(StartsWithin), node.Process, () =>
+            node.Run(_settings.For(name, _firstNodes)).ContinueWith(_ => Kill(node), TaskScheduler.Default));
+    }
+
+    public void Kill(RunningNode node)
+    {
+        if (node.Process.IsDead)
+        {
+            return;
+        }
+
+        TakeSnapshot(node);
+        node.Process.IsDead = true;
+        node.Process.Transport?.Close();
+        _judges.Ended(node.Name, Reported.Now);
+    }
+
+    public void Obey(FaultPlan faults)
+    {
+        Faults = faults;
+        foreach (var node in Nodes)
+        {
+            var own = AppFaults.For(node.Name, _nodes.Keys, faults);
+            foreach (var link in node.Process.Links.All)
+            {
+                link.Obey(own);
+            }
+        }
+    }
+
+    /// <summary>Reads the nodes, and tells the judges and the customers. A replay must look at the same times.</summary>
+    public AkkaFrame Look()
+    {
+        var living = Nodes.Where(node => !node.Process.IsDead).ToList();
+        living.FindAll(node => node.Life == "running").ForEach(TakeSnapshot);
+        var frame = Inspector.Next(Reported.Now, [.. Nodes.Select(node => new NodeFrame(node.Name, node.Life))], _snapshots);
+        _snapshots.Clear();
+
+        var hasFaults = !Faults.Links.IsEmpty || living.Exists(node => node.IsDisturbed)
+            || Faults.Cuts.Any(cut => !this[cut.From.Name].Process.IsDead && !this[cut.To.Name].Process.IsDead);
+        _judges.IsDisturbed |= hasFaults || living.Count < Nodes.Count;
+        Users.Look(frame.Now, [.. frame.Nodes.Where(node => node.Life != "down").Select(ViewOf)], hasFaults);
+        _customers.Serving = living.FindAll(Serves);
+        return frame;
+    }
+
+    private static bool Serves(RunningNode node) => node is
+    {
+        Life: "running", Branch: not null, Membership.SelfMember.Status: Akka.Cluster.MemberStatus.Up or Akka.Cluster.MemberStatus.WeaklyUp,
+    };
+
+    private static SeenCluster ViewOf(AkkaNode node) => new(
+        node.Name, node.Snapshot?.Gossip.Members.Select(member => new SeenMember(member.Node, member.Status, member.IsReachable)).ToList());
+
+    private void TakeSnapshot(RunningNode node)
+    {
+        if (node.View is { } view)
+        {
+            _snapshots.Add(view.Snapshot(Inspector.CursorOf(node.Name)));
+        }
+    }
+}

@@ -1,0 +1,36 @@
+using Akka.Configuration;
+using Akka.Dispatch;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>Runs mailboxes as steps of the event loop.</summary>
+internal sealed class LoopDispatchers : MessageDispatcherConfigurator
+{
+    private readonly LoopDispatcher _dispatcher;
+
+    public LoopDispatchers(Config config, IDispatcherPrerequisites prerequisites)
+        : base(config, prerequisites) => _dispatcher = new LoopDispatcher(this, config);
+
+    public override MessageDispatcher Dispatcher() => _dispatcher;
+
+    private sealed class LoopDispatcher : MessageDispatcher
+    {
+        private readonly EventLoop _loop = EventLoop.Current;
+        private readonly LoopProcess _process = EventLoop.Current.Process;
+
+        public LoopDispatcher(MessageDispatcherConfigurator configurator, Config config)
+            : base(configurator)
+        {
+            Id = config.GetString("id");
+            Throughput = config.GetInt("throughput");
+            ShutdownTimeout = config.GetTimeSpan("shutdown-timeout");
+        }
+
+        protected override void ExecuteTask(IRunnable run) => _loop.Post(_process, run);
+
+        protected override void Shutdown()
+        {
+            // It has no threads to end.
+        }
+    }
+}

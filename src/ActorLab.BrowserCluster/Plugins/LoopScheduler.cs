@@ -1,0 +1,79 @@
+using ActorLab.Seeded;
+using Akka.Actor;
+using Akka.Configuration;
+using Akka.Dispatch;
+using Akka.Event;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>Akka's timers in virtual time. As with Akka's own scheduler, one is never early, and at most one tick late.</summary>
+internal sealed class LoopScheduler(Config config, ILoggingAdapter log) : SchedulerBase(config, log), IDisposable
+{
+    private readonly EventLoop _loop = EventLoop.Current;
+    private readonly LoopProcess _process = EventLoop.Current.Process;
+    private readonly TimeSpan _startedAt = EventLoop.Current.Now;
+    private readonly long _tick = Math.Max(config.GetTimeSpan("akka.scheduler.tick-duration").Ticks, TimeSpan.TicksPerMillisecond);
+    private bool _isStopped;
+
+    public override TimeSpan MonotonicClock => _loop.Now;
+
+    public override TimeSpan HighResMonotonicClock => _loop.Now;
+
+    protected override DateTimeOffset TimeNow => DateTimeOffset.UtcNow;
+
+    public void Dispose() => _isStopped = true;
+
+    protected override void InternalScheduleTellOnce(
+        TimeSpan delay, ICanTell receiver, object message, IActorRef sender, ICancelable cancelable) =>
+        InternalScheduleOnce(delay, () => receiver.Tell(message, sender), cancelable);
+
+    protected override void InternalScheduleTellRepeatedly(
+        TimeSpan initialDelay, TimeSpan interval, ICanTell receiver, object message, IActorRef sender, ICancelable cancelable) =>
+        InternalScheduleRepeatedly(initialDelay, interval, () => receiver.Tell(message, sender), cancelable);
+
+    protected override void InternalScheduleOnce(TimeSpan delay, IRunnable action, ICancelable cancelable) =>
+        InternalScheduleOnce(delay, action.Run, cancelable);
+
+    protected override void InternalScheduleRepeatedly(
+        TimeSpan initialDelay, TimeSpan interval, IRunnable action, ICancelable cancelable) =>
+        InternalScheduleRepeatedly(initialDelay, interval, action.Run, cancelable);
+
+    protected override void InternalScheduleOnce(TimeSpan delay, Action action, ICancelable cancelable) =>
+        Arm(delay, new Scheduled(this, action, TimeSpan.Zero, cancelable));
+
+    protected override void InternalScheduleRepeatedly(TimeSpan initialDelay, TimeSpan interval, Action action, ICancelable cancelable) =>
+        Arm(initialDelay, new Scheduled(this, action, interval, cancelable));
+
+    private void Arm(TimeSpan delay, Scheduled scheduled)
+    {
+        var pastTick = (_loop.Now - _startedAt + delay).Ticks % _tick;
+        _loop.After(delay + new TimeSpan(_tick - pastTick), _process, scheduled);
+    }
+
+    private sealed class Scheduled(LoopScheduler scheduler, Action action, TimeSpan interval, ICancelable? cancelable) : Alarm
+    {
+        public override bool IsOff => scheduler._isStopped || cancelable is { IsCancellationRequested: true };
+
+        public override void Execute()
+        {
+            if (IsOff)
+            {
+                return;
+            }
+
+            if (interval > TimeSpan.Zero)
+            {
+                scheduler.Arm(interval, this);
+            }
+
+            try
+            {
+                action();
+            }
+            catch (Exception error) when (error is not OutOfMemoryException)
+            {
+                scheduler.Log.Error(error, "A scheduled task threw.");
+            }
+        }
+    }
+}

@@ -1,0 +1,57 @@
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Playground;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>Makes the frames of a run: what a lab of an application would send, and also its branches.</summary>
+internal static class ClusterFrames
+{
+    private const string Summary = "A small bank on Akka.Cluster: sharded accounts, and a ticket machine that is a singleton.";
+
+    public static AboutFrame About(ClusterRun run) => new(
+        Summary, $"Akka.NET {typeof(Akka.Actor.ActorSystem).Assembly.GetName().Version!.ToString(3)}", HasRoles: false, Decides: false,
+        GivesUp: null, Variants: [], Faults: null, ClusterSetup.Parameters, Descriptions.Of(run.Commands.Palettes));
+
+    public static Frame Of(ClusterRun run)
+    {
+        var now = run.Now;
+        var scenario = new ScenarioFrame(
+            ClusterSetup.Name, new Dictionary<string, int>(), Summary, "", HasLeaders: false, [],
+            Array.ConvertAll(now.Verdicts, verdict => verdict.ToFrame()))
+        {
+            Load = new LoadStatus(run.Setup.Rate, now.Requests.Summary),
+            Periods = now.Periods,
+            Operations = now.Operations,
+        };
+        return new Frame(
+            now.Time, Array.ConvertAll(now.Akka.Nodes, node => new NodeFrame(node.Name, node.Life)),
+            [.. now.Faults.Cuts.Select(link => $"{link}")], [.. now.Faults.Links.Select(rule => new RuleFrame(rule.Id, $"{rule}"))])
+        {
+            IsApplication = true,
+            Scenarios = [scenario],
+            Akka = now.Akka,
+            Events = run.Branch[^1].Marks,
+            Play = PlayOf(run),
+        };
+    }
+
+    private static PlayFrame PlayOf(ClusterRun run)
+    {
+        var now = run.Now;
+        var ahead = run.Branch.ElementAtOrDefault(now.Number + 1);
+        string[][] moves = [.. run.Tips.Select(tip => TimedMove.UpTo(tip, tip.Time))];
+        var saved = new SavedFrame(run.SetupJson, moves, run.BranchNumber, ahead is null ? null : now.Number);
+        return new PlayFrame(now.Number, run.Branch.Count - 1, now.Name, run.BranchNumber, [.. run.Tips.Select(TitleOf)], saved)
+        {
+            Ending = now.Ending,
+            NextDue = now.Ending is null ? ahead?.Time ?? (now.Time + ClusterRun.MomentMicros) : null,
+            NextCommand = ahead is { Move: not ClusterRun.TimePasses } ? TimedMove.Parse(ahead.Move).Line : null,
+        };
+    }
+
+    private static string TitleOf(ClusterMoment tip) =>
+        Array.Find(tip.Verdicts, verdict => verdict.Verdict == RunVerdict.Broken) is { } broken
+            ? $"{tip.Name}: {broken.Name} is broken"
+            : tip.Name;
+}

@@ -1,0 +1,84 @@
+using ActorLab.Applications;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Playground;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>All that was seen at one time. Looking back reads these, and runs nothing.</summary>
+internal sealed class ClusterMoment : Moment<ClusterMoment>
+{
+    public ClusterMoment(ClusterMoment? before, string move, LiveCluster cluster)
+        : base(before, move)
+    {
+        var requests = cluster.Users.Requests;
+        Akka = cluster.Look();
+        Faults = cluster.Faults;
+        Verdicts = cluster.Users.Verdicts(Time);
+        Periods = requests.Periods;
+        Operations = requests.Last;
+        Requests = new RequestTotals(requests.Answered, requests.Lost, requests.OutageSeconds, requests.Summary);
+        TraceHash = cluster.Loop.TraceHash;
+        News = cluster.Inspector.EventsAfter(before?.LastEvent ?? 0);
+        LastEvent = News.Length > 0 ? News.Max(told => told.Number) : before?.LastEvent ?? 0;
+        Marks = MarksAfter(before?.Marks ?? []);
+        if (cluster.Nodes.FirstOrDefault(node => node.Failure is not null) is { } failed)
+        {
+            Ending = $"{failed.Name} cannot start with these settings: {SafeText.Shorten(failed.Failure!, 300).TrimEnd('.')}.";
+        }
+    }
+
+    public long Time => Akka.Now;
+
+    public string Name => FormattableString.Invariant($"{Time / 1e6:0.0} s");
+
+    public AkkaFrame Akka { get; }
+
+    public FaultPlan Faults { get; }
+
+    public LiveVerdict[] Verdicts { get; }
+
+    public PeriodFrame[] Periods { get; }
+
+    public LoggedOperation[] Operations { get; }
+
+    public RequestTotals Requests { get; }
+
+    public ulong TraceHash { get; }
+
+    /// <summary>The events since the moment before.</summary>
+    public AkkaEvent[] News { get; }
+
+    /// <summary>The named moments of the time line up to here, the newest first.</summary>
+    public Cached<EventFrame>[] Marks { get; }
+
+    /// <summary>Why the run cannot go on.</summary>
+    public string? Ending { get; set; }
+
+    /// <summary>To the command that led here.</summary>
+    public Reply? Reply { get; init; }
+
+    private long LastEvent { get; }
+
+    private Cached<EventFrame>[] MarksAfter(Cached<EventFrame>[] earlier)
+    {
+        EventFrame mark;
+        if (Move != "")
+        {
+            mark = EventFrame.OfFault(Number, TimedMove.Parse(Move).Line.Split(' ', 2)[^1]);
+        }
+        else if ((Array.Find(News, told => told.Kind == AkkaEventKind.Decision) ?? News.FirstOrDefault()) is { } told)
+        {
+            mark = new EventFrame(Number, told.Kind == AkkaEventKind.Decision ? "election" : "decision", told.Label);
+        }
+        else
+        {
+            return earlier;
+        }
+
+        return [mark, .. earlier.Take(EventFrame.MaxEvents - 1)];
+    }
+}
+
+/// <inheritdoc cref="RequestLog"/>
+internal sealed record RequestTotals(long Answered, long Lost, long OutageSeconds, string? Summary);

@@ -1,0 +1,171 @@
+using System.Text.Json.Nodes;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Playground;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>
+/// A run of the cluster, with its branches. The empty move lets half a second pass, and any other is a <see cref="TimedMove"/>.
+/// Akka cannot go back, so to go on from an earlier moment, new nodes take the same steps up to there.
+/// </summary>
+internal sealed class ClusterRun : Branches<ClusterMoment>
+{
+    public const long MomentMicros = 500_000;
+    public const string TimePasses = "";
+
+    /// <summary>Over all branches. It is 75 minutes.</summary>
+    private const int MaxKept = 9_000;
+
+    private readonly Action<string> _report;
+    private LiveCluster _cluster;
+
+    /// <summary>The moment at which the nodes are; null if a move has failed half-way.</summary>
+    private ClusterMoment? _reached;
+    private int _kept;
+
+    /// <exception cref="BadInput">The settings have a mistake.</exception>
+    public ClusterRun(ClusterSetup setup, Action<string> report)
+    {
+        Setup = setup;
+        Settings = new NodeSettings(setup.Hocon);
+        _report = report;
+        _cluster = new LiveCluster(setup, Settings);
+        _reached = new ClusterMoment(null, TimePasses, _cluster);
+        Begin(_reached);
+    }
+
+    public ClusterSetup Setup { get; }
+
+    public Cached<JsonObject> SetupJson => field ??= Setup.ToJson();
+
+    public NodeSettings Settings { get; }
+
+    public ClusterCommands Commands => CommandsAt(Now);
+
+    public void Next()
+    {
+        if (Now != Branch[^1])
+        {
+            GoTo(Now.Number + 1);
+        }
+        else if (Now.Ending is null)
+        {
+            Take(TimePasses);
+        }
+    }
+
+    /// <summary>A command that only reads makes no move.</summary>
+    public Reply Obey(string line)
+    {
+        var commands = Commands;
+        if (commands.OnlyReads(line))
+        {
+            return commands.Run(line);
+        }
+
+        Take(TimedMove.Of(Now.Time, line.Trim()));
+        return Now.Reply!;
+    }
+
+    /// <summary>Takes a move of a link, at the first moment that is not before its time.</summary>
+    public void Restore(string move)
+    {
+        var (time, line) = TimedMove.Parse(move);
+        if (time > MaxKept * MomentMicros)
+        {
+            throw TooLong();
+        }
+
+        while (Now.Time < time && Now.Ending is null)
+        {
+            Take(TimePasses);
+            Report(Now);
+        }
+
+        if (line != "")
+        {
+            Obey(line);
+        }
+    }
+
+    protected override ClusterMoment After(ClusterMoment from, string move)
+    {
+        if (from.Ending is { } ending)
+        {
+            throw new BadInput(ending);
+        }
+
+        if (_kept == MaxKept)
+        {
+            throw TooLong();
+        }
+
+        Reach(from);
+        _reached = Make(from, move);
+        _kept++;
+        return _reached;
+    }
+
+    private static BadInput TooLong() => new("A page keeps at most 75 minutes of a run, over all branches: start it again.");
+
+    private ClusterCommands CommandsAt(ClusterMoment moment) => new(moment.Akka, moment.Verdicts, () => Reach(moment));
+
+    private void Report(ClusterMoment moment) => _report($"The cluster is taking the steps of this run: {moment.Name} so far.");
+
+    /// <summary>Brings the nodes to a moment, and checks that they have taken the same steps as before.</summary>
+    private LiveCluster Reach(ClusterMoment wanted)
+    {
+        if (_reached == wanted)
+        {
+            return _cluster;
+        }
+
+        var path = wanted.Path();
+        if (_reached is null || !path.Contains(_reached))
+        {
+            _cluster = new LiveCluster(Setup, Settings);
+            _cluster.Look();
+            _reached = path[0];
+        }
+
+        foreach (var moment in path.Skip(_reached.Number + 1))
+        {
+            var hasRepeated = Make(moment.Before!, moment.Move).TraceHash == moment.TraceHash;
+            _reached = hasRepeated ? moment : null;
+            if (!hasRepeated)
+            {
+                throw new CommandFailed($"The run did not repeat itself at {moment.Name}, so it cannot go on from here: reload the page.");
+            }
+
+            Report(moment);
+        }
+
+        return _cluster;
+    }
+
+    /// <summary>A command is refused before it changes anything.</summary>
+    private ClusterMoment Make(ClusterMoment from, string move)
+    {
+        if (move != TimePasses)
+        {
+            var reply = CommandsAt(from).Run(TimedMove.Parse(move).Line);
+            return new ClusterMoment(from, move, _cluster) { Reply = reply };
+        }
+
+        _reached = null;
+        try
+        {
+            var next = TimeSpan.FromMicroseconds(((from.Time / MomentMicros) + 1) * MomentMicros);
+            return Interpreter.Reenter(() =>
+            {
+                _cluster.Loop.RunUntil(next);
+                return new ClusterMoment(from, move, _cluster);
+            });
+        }
+        catch (TimeoutException busy)
+        {
+            return new ClusterMoment(from, move, _cluster) { Ending = $"{busy.Message} An interval in the settings may be too short." };
+        }
+    }
+}

@@ -1,0 +1,66 @@
+using ActorLab.Agent;
+using ActorLab.Bank;
+using ActorLab.Lab;
+using Akka.Configuration;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>The reader's HOCON, divided into what takes effect and what does not.</summary>
+internal sealed class NodeSettings
+{
+    private readonly bool _isEdited;
+
+    /// <param name="hocon">Null for the bank's own.</param>
+    /// <exception cref="Console.BadInput">The text has a mistake, or Akka refuses a value.</exception>
+    public NodeSettings(string? hocon)
+    {
+        _isEdited = hocon is not null;
+        foreach (var setting in Setting.AllIn(hocon ?? BankSettings.Editable))
+        {
+            if (_isEdited && SettingRules.WhyIgnored(setting) is { } ignored)
+            {
+                Ignored.Add(ignored);
+            }
+            else
+            {
+                Used.Add(setting);
+            }
+        }
+
+        if (_isEdited)
+        {
+            foreach (var node in Used.Select(setting => setting.Node).Distinct())
+            {
+                SettingValues.Require(UsedBy(node));
+            }
+        }
+    }
+
+    public List<Setting> Used { get; } = [];
+
+    public List<IgnoredSetting> Ignored { get; } = [];
+
+    /// <summary>
+    /// The text for a link; null if it is the bank's own. Comments and ignored keys are left out, so no host, certificate or connection
+    /// string is shared. Secrets in the rest are masked.
+    /// </summary>
+    public string? ForLink => _isEdited ? string.Concat(Used.Select(setting => $"{setting.Key} = {Masked(setting)}\n")) : null;
+
+    /// <summary>All that a node's actor system is created with. Unless the reader names others, the first nodes are the seeds.</summary>
+    public Config For(string node, IEnumerable<string> firstNodes)
+    {
+        var seeds = string.Join(", ", firstNodes.Select(seed => $"\"{NodeAddresses.Of(seed)}\""));
+        var own = Setting.ToConfig([new Setting(null, SettingRules.SeedNodes, $"[{seeds}]", 0), .. UsedBy(node)]);
+        return new FlatConfig(SettingRules.OfBrowser).WithFallback(own).WithFallback(SettingRules.OfBank);
+    }
+
+    private static string Masked(Setting setting)
+    {
+        var isSecret = SecretSpellings.Mentions(setting.Path) || new Secrets([]).Mask(setting.Value) != setting.Value;
+        return isSecret ? HoconOutline.Quote(Secrets.Masked) : setting.Value;
+    }
+
+    /// <summary>The node's own come last, so they win.</summary>
+    private List<Setting> UsedBy(string? node) =>
+        [.. Used.Where(setting => setting.Node is null || setting.Node == node).OrderBy(setting => setting.Node is not null)];
+}

@@ -1,0 +1,58 @@
+using Akka.Configuration;
+using Akka.Configuration.Hocon;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>One key of the reader's HOCON.</summary>
+/// <param name="Node">The node whose section it stands in, such as <c>n2 { akka... }</c>; null if it is for all.</param>
+/// <param name="Path">Without that section.</param>
+/// <param name="Value">As HOCON, with its substitutions resolved.</param>
+/// <param name="Line">In the reader's text.</param>
+internal sealed record Setting(string? Node, string Path, string Value, int Line)
+{
+    public string Key => Node is null ? Path : $"{Node}.{Path}";
+
+    /// <exception cref="Console.BadInput">It is not HOCON.</exception>
+    public static List<Setting> AllIn(string pasted)
+    {
+        var text = HoconText.In(pasted);
+        var outline = new HoconOutline(text);
+        var settings = new List<Setting>();
+        Add("", ConfigurationFactory.ParseString(text).Root);
+        return settings;
+
+        void Add(string key, HoconValue value)
+        {
+            if (value.GetObject() is { } section)
+            {
+                foreach (var (name, inner) in section.Items)
+                {
+                    Add(HoconOutline.Join(key, name), inner);
+                }
+            }
+            else if (key.Split('.', 2) is [var node, var path] && NodeAddresses.Ports.ContainsKey(node))
+            {
+                settings.Add(new Setting(node, path, TextOf(value), outline.LineOf(key)));
+            }
+            else
+            {
+                settings.Add(new Setting(null, key, TextOf(value), outline.LineOf(key)));
+            }
+        }
+    }
+
+    public static Config ToConfig(IEnumerable<Setting> settings) =>
+        ConfigurationFactory.ParseString(string.Concat(settings.Select(setting => $"{setting.Path} = {setting.Value}\n")));
+
+    private static string TextOf(HoconValue value)
+    {
+        if (!value.IsString())
+        {
+            return $"[{string.Join(", ", value.GetArray().Where(item => !item.IsEmpty).Select(TextOf))}]";
+        }
+
+        var text = value.GetString() ?? "null";
+        var isPlain = text.Length > 0 && text.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '.' or ' ');
+        return isPlain ? text : HoconOutline.Quote(text);
+    }
+}

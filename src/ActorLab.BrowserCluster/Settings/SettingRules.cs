@@ -1,0 +1,139 @@
+using ActorLab.Bank;
+using ActorLab.Console;
+using Akka.Configuration;
+
+namespace ActorLab.BrowserCluster;
+
+internal enum IgnoredAs
+{
+    /// <summary>Akka knows the key, but a browser cannot follow it.</summary>
+    Overridden,
+
+    /// <summary>It lies in a module that runs here, whose defaults lack it.</summary>
+    Unknown,
+
+    /// <summary>It belongs to the reader's own application, or to another module.</summary>
+    Foreign,
+}
+
+internal sealed record IgnoredSetting(string Key, int Line, IgnoredAs Kind, string Reason);
+
+/// <summary>Decides which of the reader's settings take effect in a browser.</summary>
+internal static class SettingRules
+{
+    public const string SeedNodes = "akka.cluster.seed-nodes";
+
+    /// <summary>A pattern is the start of a path or, after a star, any part of it.</summary>
+    private static readonly (string Reason, string[] Patterns)[] Overrides =
+    [
+        ("All nodes share one thread here.",
+            ["*dispatcher", "akka.scheduler.implementation", "akka.cluster.scheduler.", "akka.channel-scheduler.", "*.pinned-store."]),
+        ("The nodes talk through memory here.",
+            ["akka.remote.dot-netty.", "akka.remote.helios.", "akka.remote.enabled-transports", "akka.remote.adapters."]),
+        ("The page has its own store.",
+        [
+            "akka.persistence.journal.", "akka.persistence.snapshot-store.", "akka.persistence.query.", "*.durable.", "*-plugin-id",
+        ]),
+        ("The page reads the log, at level INFO.", ["akka.loglevel", "akka.logger", "akka.stdout-", "akka.log-config-on-start"]),
+        ("The bank's actors run here, and not yours.",
+            ["akka.extensions", "akka.actor.serializers.", "akka.actor.serialization-", "akka.actor.deployment.", "akka.actor.mailbox."]),
+        ("The page has no lease.", ["*.use-lease", "*.lease-implementation"]),
+    ];
+
+    private static readonly string[] OtherModules =
+    [
+        "akka.management.", "akka.discovery.", "akka.coordination.", "akka.stream.", "akka.hosting.", "akka.healthcheck.", "akka.test.",
+        "akka.cluster.client.", "akka.cluster.metrics.", "akka.cluster.discovery.", "akka.http.", "akka.kafka.",
+    ];
+
+    /// <summary>The reader chooses the names in these.</summary>
+    private static readonly string[] OpenSections = ["akka.cluster.role.", "akka.coordinated-shutdown.phases."];
+
+    public static Config OfBrowser { get; } = ConfigurationFactory.FromResource("browser.hocon", typeof(SettingRules).Assembly);
+
+    public static Config OfBank { get; } = BankSettings.Fallback;
+
+    /// <summary>Those of all modules that run here. Only edited settings need them.</summary>
+    public static Config Defaults => field ??= new Agent.FlatConfig(OfBank)
+        .WithFallback(ConfigurationFactory.FromResource<Akka.Cluster.Cluster>("Akka.Cluster.Configuration.Cluster.conf"))
+        .WithFallback(ConfigurationFactory.FromResource<Akka.Remote.RemoteSettings>("Akka.Remote.Configuration.Remote.conf"))
+        .WithFallback(Akka.Persistence.Persistence.DefaultConfig())
+        .WithFallback(ConfigurationFactory.Default());
+
+    /// <summary>Returns null if the setting takes effect.</summary>
+    public static IgnoredSetting? WhyIgnored(Setting setting)
+    {
+        var path = setting.Path;
+        if (!path.StartsWith("akka.", StringComparison.Ordinal) || Matches(path, OtherModules))
+        {
+            var reason = Defaults.HasPath($"akka.{path}") ? $"Did you mean akka.{path}?" : "No module that runs here reads it.";
+            return new(setting.Key, setting.Line, IgnoredAs.Foreign, reason);
+        }
+
+        if (WhyOverridden(setting) is { } why)
+        {
+            return new(setting.Key, setting.Line, IgnoredAs.Overridden, why);
+        }
+
+        return IsKnown(path) ? null : new(setting.Key, setting.Line, IgnoredAs.Unknown, Suggestion(path));
+    }
+
+    private static bool IsKnown(string path) => Defaults.GetValue(path)?.IsObject() == false || Matches(path, OpenSections)
+        || Defaults.GetValue(path.Replace(".sharding.distributed-data.", ".distributed-data."))?.IsObject() == false;
+
+    private static string? WhyOverridden(Setting setting)
+    {
+        if (Overrides.FirstOrDefault(rule => Matches(setting.Path, rule.Patterns)).Reason is { } reason)
+        {
+            return reason;
+        }
+
+        if (setting.Path == SeedNodes)
+        {
+            var own = NodeAddresses.Ports.Keys.Select(node => $"{NodeAddresses.Of(node)}");
+            var hasOthers = Setting.ToConfig([setting]).GetStringList(SeedNodes).Except(own).Any();
+            return hasOthers ? $"The nodes here have addresses such as {NodeAddresses.Of("n2")}." : null;
+        }
+
+        if (OfBrowser.GetValue(setting.Path) is { } needed && !needed.IsObject())
+        {
+            return needed.GetString() == setting.Value ? null : $"The page needs {needed.GetString()}.";
+        }
+
+        var namesType = Matches(setting.Path, ["*-class", "*mailbox-type", "*supervisor-strategy"]) && setting.Value != "\"\"";
+        return namesType && !HasType(setting.Value.Trim('"')) ? "The page lacks that type, so Akka's default is used." : null;
+    }
+
+    private static bool HasType(string name)
+    {
+        try
+        {
+            return (name.Contains(',') ? Type.GetType(name) : typeof(Config).Assembly.GetType(name)) is not null;
+        }
+        catch (Exception error) when (error is ArgumentException or IOException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Looks among the neighbours of the first part that is unknown.</summary>
+    private static string Suggestion(string path)
+    {
+        var section = Defaults.Root;
+        foreach (var name in path.Split('.'))
+        {
+            if (section.GetChildObject(name) is not { } inner)
+            {
+                var nearest = Suggest.Nearest(name, section.GetObject()?.Items.Keys.ToList() ?? []);
+                return nearest is null ? "Akka's default settings have no such key." : $"Did you mean {nearest}?";
+            }
+
+            section = inner;
+        }
+
+        return "In Akka it is a section, and has no value of its own.";
+    }
+
+    private static bool Matches(string path, string[] patterns) => Array.Exists(patterns, pattern =>
+        pattern is ['*', .. var part] ? path.Contains(part, StringComparison.Ordinal) : path.StartsWith(pattern, StringComparison.Ordinal));
+}

@@ -1,0 +1,95 @@
+using ActorLab.Core;
+using Akka.Cluster;
+using Akka.Cluster.SBR;
+using Akka.Cluster.Sharding;
+using Akka.Cluster.Tools.PublishSubscribe;
+using Akka.Cluster.Tools.Singleton;
+using Akka.Configuration;
+using Akka.DistributedData;
+using Akka.Remote;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>Has Akka read the values before a node starts, so that its refusal gets a line.</summary>
+internal static class SettingValues
+{
+    /// <exception cref="Console.BadInput">Akka refuses one of them.</exception>
+    public static void Require(List<Setting> settings)
+    {
+        if (RefusalOf(settings) is not { } refusal)
+        {
+            return;
+        }
+
+        // Akka seldom names the key. It is the one with which this refusal begins.
+        var accepted = 0;
+        var refused = settings.Count;
+        while (refused - accepted > 1)
+        {
+            var middle = (accepted + refused) / 2;
+            if (RefusalOf(settings[..middle]) == refusal)
+            {
+                refused = middle;
+            }
+            else
+            {
+                accepted = middle;
+            }
+        }
+
+        var wrong = settings[refused - 1];
+        var shown = SafeText.Shorten($"{wrong.Path.Split('.')[^1]} = {wrong.Value}", 100);
+        throw HoconText.Mistake(wrong.Line, $"{shown} cannot be used ({SafeText.Shorten(refusal, 250).TrimEnd('.')})");
+    }
+
+    private static string? RefusalOf(List<Setting> settings)
+    {
+        try
+        {
+            Read(new Agent.FlatConfig(Setting.ToConfig(settings).WithFallback(SettingRules.Defaults)));
+            return null;
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            return error.GetBaseException().Message.Split('\n')[0];
+        }
+    }
+
+    private static void Read(Config config)
+    {
+        var section = config.GetConfig("akka.cluster");
+        var cluster = new ClusterSettings(config, Bank.BankSettings.SystemName);
+        _ = new Akka.Actor.Settings(null, config);
+        _ = new RemoteSettings(config);
+        _ = new PhiAccrualFailureDetector(cluster.FailureDetectorConfig, null);
+        _ = ClusterShardingSettings.Create(section.GetConfig("sharding"), section.GetConfig("singleton"));
+        _ = ClusterSingletonProxySettings.Create(section.GetConfig("singleton-proxy"), false);
+        _ = ReplicatorSettings.Create(section.GetConfig("distributed-data"));
+        _ = DistributedPubSubSettings.Create(section.GetConfig("pub-sub"));
+        if (cluster.DowningProviderType == typeof(SplitBrainResolverProvider))
+        {
+            ReadResolver(config);
+        }
+    }
+
+    private static void ReadResolver(Config config)
+    {
+        var resolver = new SplitBrainResolverSettings(config);
+        switch (resolver.DowningStrategy)
+        {
+            case SplitBrainResolverSettings.StaticQuorumName
+                when config.GetString("akka.cluster.split-brain-resolver.static-quorum.quorum-size") == "undefined":
+                throw new ConfigurationException("it needs static-quorum.quorum-size");
+            case SplitBrainResolverSettings.StaticQuorumName:
+                _ = resolver.StaticQuorumSettings;
+                break;
+            case SplitBrainResolverSettings.KeepOldestName:
+                _ = resolver.KeepOldestSettings;
+                break;
+            case SplitBrainResolverSettings.LeaseMajorityName:
+                throw new ConfigurationException("it needs a lease outside the cluster, which a page does not have");
+            default:
+                break; // The others have no settings that can be wrong.
+        }
+    }
+}
