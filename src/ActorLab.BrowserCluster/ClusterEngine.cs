@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using ActorLab.Applications;
-using ActorLab.Bank;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Playground;
@@ -8,7 +7,7 @@ using ActorLab.Playground;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>What the reader is told about a text of settings.</summary>
-internal sealed record SettingsReport(string Text, string? ForLink, List<Setting> Used, List<IgnoredSetting> Ignored);
+internal sealed record SettingsReport(string? ForLink, List<Setting> Used, List<IgnoredSetting> Ignored);
 
 /// <summary>How a run has gone up to the moment that is shown. Its events come oldest first.</summary>
 internal sealed record RunReport(string TraceHash, RequestTotals Requests, AkkaEvent[] Events);
@@ -35,7 +34,7 @@ internal sealed class ClusterEngine(Action<string> report)
     private static SettingsReport Examine(string? hocon)
     {
         var settings = new NodeSettings(hocon);
-        return new SettingsReport(hocon ?? BankSettings.Editable, settings.ForLink, settings.Used, settings.Ignored);
+        return new SettingsReport(settings.ForLink, settings.Used, settings.Ignored);
     }
 
     private Frame Open(JsonObject saved)
@@ -69,7 +68,7 @@ internal sealed class ClusterEngine(Action<string> report)
 
     private Frame Obey(string line)
     {
-        var reply = Replies.Of(Run.Obey(line));
+        var reply = Run.Obey(line);
         return ClusterFrames.Of(Run) with { Reply = reply };
     }
 
@@ -85,8 +84,11 @@ internal sealed class ClusterEngine(Action<string> report)
             case "back":
                 Run.GoTo(Run.Now.Number - 1);
                 break;
+            case "go" when request.Number("time") is { } time:
+                Run.GoToTime(time);
+                break;
             case "go":
-                Run.GoTo(request.Number("time") is { } time ? Run.Branch.Count(moment => moment.Time <= time) - 1 : request.Count("to") ?? 0);
+                Run.GoTo(request.Count("to") ?? 0);
                 break;
             case "branch":
                 Run.Choose(request.Count("number") ?? 0);

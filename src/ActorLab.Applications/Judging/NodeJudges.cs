@@ -77,6 +77,9 @@ internal sealed class NodeJudges
         }
     }
 
+    /// <summary>The same as an event of the kind <see cref="AgentEventKind.Settings"/>, for a host that needs no JSON.</summary>
+    public void Hear(string host, ClusterSettingsReport settings) => Locked(() => _views.Of(host).Settings = settings);
+
     /// <summary>The host's process has ended, and all its events were heard.</summary>
     public void Ended(string host, long at)
     {

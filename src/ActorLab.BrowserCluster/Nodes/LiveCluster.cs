@@ -1,5 +1,6 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
+using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.BrowserCluster;
@@ -47,13 +48,21 @@ internal sealed class LiveCluster
 
     public RunningNode this[string name] => _nodes[name];
 
+    /// <summary>The name of the node with an Akka address; null if there is none.</summary>
+    public string? NodeAt(string address) => _nodes.Keys.FirstOrDefault(name => $"{NodeAddresses.Of(name)}" == address.TrimEnd('/'));
+
+    /// <summary>The named node, or else the first that runs.</summary>
+    /// <exception cref="CommandFailed">It cannot answer.</exception>
+    public RunningNode Asked(string? name) => Nodes.FirstOrDefault(node => node.Life == "running" && node.Name == (name ?? node.Name))
+        ?? throw new CommandFailed(name is null ? "No node is running." : $"{name} is {this[name].Life}, so it cannot answer.");
+
     public void Start(string name)
     {
         var node = new RunningNode(Loop, new NodeProcess(name, _listeners, _database));
         _nodes[name] = node;
         Obey(Faults);
         Loop.After(Loop.DrawUpTo(StartsWithin), node.Process, () =>
-            node.Run(_settings.For(name, _firstNodes)).ContinueWith(_ => Kill(node), TaskScheduler.Default));
+            node.Run(_settings.For(name, _firstNodes), _judges).ContinueWith(_ => Kill(node), TaskScheduler.Default));
     }
 
     public void Kill(RunningNode node)

@@ -1,4 +1,5 @@
 using ActorLab.Agent;
+using ActorLab.Applications;
 using ActorLab.Bank;
 using ActorLab.Lab;
 using Akka.Actor;
@@ -39,7 +40,7 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process)
     };
 
     /// <summary>The node's program. Its process must call this, and end when the task does.</summary>
-    public async Task Run(Config config)
+    public async Task Run(Config config, NodeJudges judges)
     {
         try
         {
@@ -48,7 +49,7 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process)
             View = new AkkaView(system, NodeAddresses.NameOf);
             JudgedEvents.Follow(system, NodeAddresses.NameOf);
             Tick();
-            AgentEvent.Tell(AgentEventKind.Settings, "", JudgedEvents.SettingsOf(Membership, Membership.Settings.SeedNodes.Count));
+            judges.Hear(Name, JudgedEvents.SettingsOf(Membership, Membership.Settings.SeedNodes.Count));
             Branch = await Branch.Open(system).ConfigureAwait(false);
             await system.WhenTerminated.ConfigureAwait(false);
         }

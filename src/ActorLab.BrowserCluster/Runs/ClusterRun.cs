@@ -55,8 +55,18 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
         }
     }
 
+    /// <summary>Shows the last moment that is not after this time. If the branch ends earlier, it goes on to there.</summary>
+    public void GoToTime(long time)
+    {
+        GoTo(Branch.Count(moment => moment.Time <= time) - 1);
+        if (Now == Branch[^1])
+        {
+            Restore(TimedMove.Of(time, ""));
+        }
+    }
+
     /// <summary>A command that only reads makes no move.</summary>
-    public Reply Obey(string line)
+    public ReplyFrame Obey(string line)
     {
         var commands = Commands;
         if (commands.OnlyReads(line))
@@ -109,7 +119,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
 
     private static BadInput TooLong() => new("A page keeps at most 75 minutes of a run, over all branches: start it again.");
 
-    private ClusterCommands CommandsAt(ClusterMoment moment) => new(moment.Akka, moment.Verdicts, () => Reach(moment));
+    private ClusterCommands CommandsAt(ClusterMoment moment) => new(moment, () => Reach(moment));
 
     private void Report(ClusterMoment moment) => _report($"The cluster is taking the steps of this run: {moment.Name} so far.");
 

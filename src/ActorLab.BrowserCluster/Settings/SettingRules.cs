@@ -64,7 +64,7 @@ internal static class SettingRules
     public static IgnoredSetting? WhyIgnored(Setting setting)
     {
         var path = setting.Path;
-        if (!path.StartsWith("akka.", StringComparison.Ordinal) || Matches(path, OtherModules))
+        if (!Matches(path, ["akka.", "bank."]) || Matches(path, OtherModules))
         {
             var reason = Defaults.HasPath($"akka.{path}") ? $"Did you mean akka.{path}?" : "No module that runs here reads it.";
             return new(setting.Key, setting.Line, IgnoredAs.Foreign, reason);

@@ -38,7 +38,7 @@ internal static class Replies
         return null;
     }
 
-    private static ReplyFrame Failed(List<Output> outputs, string sentence) =>
+    public static ReplyFrame Failed(List<Output> outputs, string sentence) =>
         Of([.. outputs, new Output.Error(sentence), new Output.Exit(ExitCode.Failed)]);
 
     private static ReplyFrame Of(List<Output> outputs) => new([.. outputs.Select(OutputJson.Write)]);

@@ -15,10 +15,11 @@ internal static class Commands
 
     /// <summary>Reads a line against the definitions.</summary>
     /// <exception cref="BadInput">It is none of these commands.</exception>
-    public static (string Palette, string Command, CommandContext Given) Parse(string line, PaletteSet palettes, Set<NodeId> nodes)
+    public static (string Palette, string Command, CommandContext Given) Parse(
+        string line, PaletteSet palettes, Set<NodeId> nodes, Func<string, string, string?>? whyAbsent = null)
     {
         var words = WordsOf(line);
-        if (words is [var first, var second, ..] && WhyAbsent(first, second) is { } reason
+        if (words is [var first, var second, ..] && (whyAbsent ?? WhyAbsent)(first, second) is { } reason
             && !palettes.Palettes.Any(palette => palette.Name == first && palette.Commands.Any(known => known.Name == second)))
         {
             throw new BadInput($"{SafeText.Shorten($"{first} {second}", 60)} {reason}");

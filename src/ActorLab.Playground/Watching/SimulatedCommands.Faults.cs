@@ -29,7 +29,7 @@ internal sealed partial class SimulatedCommands
             .. PartitionSyntax.Fixed($"n1|{string.Join(",", _ids.Skip(1))}").Select(OnCuts),
             OnCuts(PartitionSyntax.Random(() => 1)), // a link to the run must cut the same links
             Acts(PartitionSyntax.Heal, Heal),
-            Reads(PartitionSyntax.Show, ShowCuts),
+            Reads(PartitionSyntax.Show, (nodes, c) => PartitionSyntax.ShowCuts(c, _ids, nodes.Run.Cuts)),
         ]),
         new("link", "Rules for messages.",
         [
@@ -49,12 +49,6 @@ internal sealed partial class SimulatedCommands
 
     private static void ListNodes(SimulatedNodes nodes, CommandContext c) => c.Table(
         ["node", "process"], nodes.Run.Places.Nodes.Select(Cell[] (node) => [Cell.Strong(node.Id.Name), SimulatedNodes.LifeOf(node)]));
-
-    private void ShowCuts(SimulatedNodes nodes, CommandContext c) => PartitionSyntax.ShowLinks(
-        c, [.. _ids.Select(node => node.Name)],
-        (from, to) => from == to ? Cell.Dim("-")
-            : nodes.Run.Cuts.Contains(new Link(new NodeId(from), new NodeId(to))) ? Cell.Bad("cut")
-            : Cell.Good("ok"));
 
     private void ShowVerdict(SimulatedNodes nodes, CommandContext c)
     {

@@ -7,10 +7,14 @@ namespace ActorLab.Playground;
 /// <summary>The first frames of the run that a click in the gallery starts. The page plays them while .NET starts in the browser.</summary>
 internal static class Openings
 {
+    /// <summary>Akka's engine runs only in a browser, so a spec records these frames there, and checks that they are current.</summary>
+    public const string OfAkka = "src/ActorLab.Site/Making/akka-opening.json.gz";
+
     private const int MaxFrames = 40;
 
     public static void Add(Inputs inputs, StaticSite site, JsonObject gallery)
     {
+        site.Add("openings/akka.pack", () => File.ReadAllBytes(inputs.InRepository(OfAkka)));
         var use = $$"""{"do": "use", "holders": {{gallery["holders"]}} }""";
         foreach (var algorithm in gallery.List("algorithms").Where(one => one!.Count("nodes") > 0))
         {

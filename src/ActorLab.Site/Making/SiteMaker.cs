@@ -36,6 +36,8 @@ internal static class SiteMaker
         site.Add("gallery.json", () => gallery.ToJsonString()); // A cached page of an earlier release asks for this one.
         site.Add("gallery.pack", () => Openings.Packed(gallery.ToJsonString()));
         site.Add("figures.json", () => File.ReadAllBytes(inputs.InRepository("docs/figures/figures.json")));
+        site.Add("bank.hocon", () => Bank.BankSettings.Editable);
+        site.Add("akka-questions.json", () => File.ReadAllBytes(inputs.InRepository("src/ActorLab.Site/Making/akka-questions.json")));
         site.Add("THIRD-PARTY.txt", () => Licences(inputs));
         return site;
     }

@@ -61,6 +61,13 @@ internal sealed class PartitionSyntax(
         ["from \\ to", .. nodes.Select(node => Column.Center(node))],
         nodes.Select(Cell[] (from) => [Cell.Strong(from), .. nodes.Select(to => markOf(from, to))]));
 
+    /// <summary>The same table for a host that has no probes.</summary>
+    public static void ShowCuts(CommandContext c, Set<NodeId> nodes, Set<Link> cuts) => ShowLinks(
+        c, [.. nodes.Select(node => node.Name)],
+        (from, to) => from == to ? Cell.Dim("-")
+            : cuts.Contains(new Link(new NodeId(from), new NodeId(to))) ? Cell.Bad("cut")
+            : Cell.Good("ok"));
+
     /// <param name="what">As the user asked it.</param>
     /// <param name="cuts">Directions that are cut.</param>
     /// <param name="all">Directions that there are.</param>

@@ -47,7 +47,7 @@ function openComparison(backend) {
 }
 
 /** @param {Backend} backend */
-export function branchesOf(backend) {
+export function branchesOf(backend, { canCompare = true } = {}) {
   const list = make("div", { "class": "buttons branches", "role": "group", "aria-label": "Branches" });
   backend.frames.add(({ play }) => {
     const { branch, branches = [], nextCommand } = play ?? {};
@@ -58,7 +58,7 @@ export function branchesOf(backend) {
         backend.pause();
         backend.tryTo({ do: "branch", number });
       }, { "aria-current": String(number === branch) })),
-      choices.length > 0 && button("Compare…", () => openComparison(backend)),
+      canCompare && choices.length > 0 && button("Compare…", () => openComparison(backend)),
       nextCommand && button(`Go on without “${nextCommand}”`, async () => {
         if (await backend.tryTo({ do: "take", move: "" })) backend.playback.play();
       }),

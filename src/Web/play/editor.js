@@ -3,6 +3,9 @@ import { make } from "../base/dom.js";
 
 /** @typedef {ReturnType<typeof JSON.parse>} Untyped Monaco's own declarations are not part of the site. */
 
+const HOCON_TOKENS = [[/"(\\.|[^"\\])*"/, "string"], [/(#|\/\/).*/, "comment"], [/[\w.-]+(?=\s*[=:{])/, "keyword"], [/[\w.-]+/, ""]];
+const LANGUAGES = new Map([["cs", "csharp"], ["hocon", "hocon"]]);
+
 /** @param {string} name */
 const addressOf = name => `editor/${name}`;
 
@@ -30,6 +33,8 @@ async function loadMonaco() {
   monaco.languages.register({ id: "csharp" });
   monaco.languages.setMonarchTokensProvider("csharp", csharp.language);
   monaco.languages.setLanguageConfiguration("csharp", csharp.conf);
+  monaco.languages.register({ id: "hocon" });
+  monaco.languages.setMonarchTokensProvider("hocon", { tokenizer: { root: HOCON_TOKENS } });
   return monaco;
 }
 
@@ -49,7 +54,7 @@ export async function createEditor(place, { onChange, onRun }) {
   const editor = monaco.editor.create(place, {
     model: null, theme: themeNow(), automaticLayout: true, minimap: { enabled: false }, fontSize: 12.5, wordWrap: "on", wrappingIndent: "indent",
     scrollBeyondLastLine: false, lineNumbersMinChars: 3, folding: false, stickyScroll: { enabled: false }, editContext: false,
-    ariaLabel: "C# source. Press Escape to leave it.",
+    ariaLabel: "Source text. Press Escape to leave it.",
   });
   const marks = editor.createDecorationsCollection();
   editor.onDidChangeModelContent(() => onChange(editor.getValue()));
@@ -61,7 +66,7 @@ export async function createEditor(place, { onChange, onRun }) {
   return {
     /** @param {string} path @param {string} text @param {boolean} readOnly */
     show(path, text, readOnly) {
-      if (!models.has(path)) models.set(path, monaco.editor.createModel(text, path.endsWith(".cs") ? "csharp" : "plaintext"));
+      if (!models.has(path)) models.set(path, monaco.editor.createModel(text, LANGUAGES.get(path.replace(/.*\./, "")) ?? "plaintext"));
       editor.setModel(models.get(path));
       editor.updateOptions({ readOnly });
     },

@@ -58,16 +58,27 @@ export class EngineBackend extends Backend {
     return { do: "use", holders: index.holders, ...this.compiled };
   }
 
+  /** Whether the engine takes each step of a recorded opening as it is shown. If not, it catches up when it is needed. */
+  get followsRecording() {
+    return false;
+  }
+
+  /** Nothing is open until the next call of open. */
+  close() {
+    this.pause();
+    this.#opens++;
+    this.frame = undefined;
+    if (this.#waiting) this.engine.stop();
+  }
+
   /**
-   * Changes whose code runs. Nothing is open until the next call of open.
+   * Changes whose code runs, and closes the run.
    * @param {import("./types.js").Compiled | undefined} compiled
    * @returns {Promise<{scenarios: string[], models: string[]}>} What the reader's own program or solution has.
    */
   useCode(compiled) {
-    this.#opens++;
+    this.close();
     this.compiled = compiled;
-    this.frame = undefined;
-    if (this.#waiting) this.engine.stop();
     return this.engine.ask(this.whichCode, { seconds: SECONDS_TO_OPEN });
   }
 
@@ -84,16 +95,19 @@ export class EngineBackend extends Backend {
     this.#lacksFigures = false;
     this.#show(first);
     // Once the engine is ready, it makes the frames. If it cannot start, the first request that needs it says so.
-    this.engine.ask({ do: "open", saved }, { seconds: SECONDS_TO_REPLAY }).then(() => rest.splice(0), () => {});
+    this.engine.ask({ do: "open", saved }, { seconds: SECONDS_TO_REPLAY }).then(() => this.followsRecording || rest.splice(0), () => {});
     return true;
   }
 
-  /** @type {(request: Move, seconds: number) => ReturnType<Engine["ask"]>} Asks the engine about the run as it is shown. */
-  ask(request, seconds) {
-    const isBehind = this.#recorded && this.frame?.play?.at;
+  /**
+   * Asks the engine about the run as it is shown.
+   * @type {(request: Move, seconds: number, onProgress?: (text: string) => void) => ReturnType<Engine["ask"]>}
+   */
+  ask(request, seconds, onProgress) {
+    const isBehind = this.#recorded && !this.followsRecording && this.frame?.play?.at;
     this.#recorded = undefined;
     if (isBehind) this.engine.ask({ do: "open", saved: this.saved }, { seconds: SECONDS_TO_REPLAY }).catch(() => {});
-    return this.engine.ask(request, { seconds });
+    return this.engine.ask(request, { seconds, onProgress });
   }
 
   pause() {
@@ -152,6 +166,7 @@ export class EngineBackend extends Backend {
   /** @param {Move} move A refusal is thrown. */
   async #move(move, seconds = SECONDS_TO_MOVE) {
     const known = move.do === "next" && this.#recorded?.shift();
+    if (known && this.followsRecording) this.engine.ask({ do: "next" }, { seconds: SECONDS_TO_REPLAY }).catch(() => {});
     if (known) return this.#show(known);
     const opened = this.#opens;
     this.#lacksFigures = !this.#wantsFigures;

@@ -144,10 +144,16 @@ export class Engine {
       this.#giveUp = reject;
       this.#port?.then(port => {
         if (this.#frame !== frame) return;
-        const late = new Lost(`The engine did not answer within ${seconds} s, and was stopped: a role may loop for ever.`);
-        if (seconds) timer = setTimeout(() => this.#end(late), seconds * 1000);
+        const cause = this.packs.has("akka") ? "the settings may keep the nodes busy" : "a role may loop for ever";
+        const late = new Lost(`The engine did not answer within ${seconds} s, and was stopped: ${cause}.`);
+        const wait = () => {
+          clearTimeout(timer);
+          if (seconds) timer = setTimeout(() => this.#end(late), seconds * 1000);
+        };
+        wait();
         port.onmessage = ({ data }) => {
           if (this.#frame !== frame) return;
+          if (data.progress && this.packs.has("akka")) wait(); // A long run of Akka takes minutes to open.
           if (data.progress) onProgress?.(data.progress);
           else if (data.misses) this.#addPackOf(data.misses);
           else if (data.crash) this.#end(crashed(data.crash));

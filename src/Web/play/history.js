@@ -5,11 +5,11 @@ const PREFIX = "actorlab.run.1 ";
 export class RunHistory {
   /** The key of the entry whose run is open. */
   #current = "";
-  #backend;
+  #backends;
 
-  /** @param {import("./engine-backend.js").EngineBackend} backend */
-  constructor(backend) {
-    this.#backend = backend;
+  /** @param {import("./engine-backend.js").EngineBackend[]} backends At most one has an open run. */
+  constructor(...backends) {
+    this.#backends = backends;
     addEventListener("pagehide", () => this.#keep());
   }
 
@@ -26,7 +26,7 @@ export class RunHistory {
   }
 
   #keep() {
-    const { saved, puzzle } = this.#backend;
+    const { saved, puzzle } = this.#backends.find(backend => backend.saved) ?? {};
     try {
       if (saved) sessionStorage.setItem(this.#current, JSON.stringify({ saved, puzzle: puzzle?.name }));
     } catch (error) {

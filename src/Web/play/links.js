@@ -1,12 +1,14 @@
 // The address of a run. It is a name, such as #raft, or #1/ and the whole run: JSON, deflated, in base64url.
 // Links are stored data. A new form gets a new number, and this one is read for ever.
-import { algorithmOf, firstRunOf, index, loadJson, parse, puzzleOf } from "./site.js";
+import { linkOfQuestion } from "./akka-questions.js";
+import { AKKA, algorithmOf, firstRunOf, index, loadJson, parse, puzzleOf } from "./site.js";
 
 /** @typedef {import("./types.js").Link} Link */
 
 const VERSION = "1";
 const MAX_LETTERS = 200_000;
 const MAX_BYTES = 2_000_000;
+const NAMES_OF_AKKA = [AKKA, "akka.net", "akka.cluster", "akka-cluster"];
 const DAMAGED = "This link is damaged: perhaps it was cut short when it was copied.";
 const TOO_LARGE = `This is too much for a link, which holds at most ${MAX_LETTERS.toLocaleString("en")} letters and 2 MB.`;
 
@@ -49,7 +51,7 @@ async function inflate(letters) {
 function isSound({ saved, folder, edits = {}, puzzle = "" }) {
   const hasFolder = typeof folder?.name === "string" && ["classic", "model", "own", "exercise"].includes(folder.kind);
   return (folder ? hasFolder : saved) && (!saved || typeof saved.setup?.name === "string") && typeof puzzle === "string"
-    && Object.values(edits).every(text => typeof text === "string");
+    && [...Object.values(edits), saved?.setup.hocon ?? ""].every(text => typeof text === "string");
 }
 
 /**
@@ -99,6 +101,7 @@ export async function readLink(fragment) {
   const first = typed.toLowerCase();
   if (first === VERSION) return await unpack(second);
   if (/^\d+$/.test(first)) throw new Error("This link was made by a newer playground than this one.");
+  if (NAMES_OF_AKKA.includes(slugOf(first))) return second ? await linkOfQuestion(slugOf(second)) : { saved: { setup: { name: AKKA } } };
   if (first === "own") return { folder: { kind: "own", name: "own" } };
   if (first === "exercise") return { folder: { kind: "exercise", name: slugOf(second) } };
   if (first === "figure") return await figureOf(slugOf(second));

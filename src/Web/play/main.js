@@ -1,13 +1,14 @@
 // The playground's page. It opens what the address names: the front page, a lesson or a run.
 import { make, put } from "../base/dom.js";
 import { headerOf, listenToKeys } from "../run/page.js";
+import { AkkaPlayer } from "./akka-player.js";
 import { listenForFiles, readRun } from "./files.js";
 import { gallery } from "./gallery.js";
 import { RunHistory } from "./history.js";
 import { openLesson } from "./lesson.js";
 import { readLink } from "./links.js";
 import { RunPlayer } from "./player.js";
-import { loadIndex } from "./site.js";
+import { AKKA, loadIndex } from "./site.js";
 
 const TITLE = "ActorLab playground";
 const LESSON = "#lesson/";
@@ -21,9 +22,10 @@ function closeDialogs() {
 
 class Playground {
   #player = new RunPlayer();
+  #akka = new AkkaPlayer(this.#player.notice);
   #front = make("div", { class: "gallery" });
   #lesson = make("div", { class: "classroom stack" });
-  #history = new RunHistory(this.#player.backend);
+  #history = new RunHistory(this.#player.backend, this.#akka.backend);
   #isEmbedded = new URLSearchParams(location.search).has("embed");
   #leaving = new AbortController();
 
@@ -31,7 +33,7 @@ class Playground {
     const { bar, notice, backend } = this.#player;
     this.#show(undefined);
     document.body.classList.toggle("embedded", this.#isEmbedded);
-    document.body.append(headerOf("#", bar), notice, make("main", {}, this.#front, this.#lesson, this.#player));
+    document.body.append(headerOf("#", bar, this.#akka.bar), notice, make("main", {}, this.#front, this.#lesson, this.#player, this.#akka));
     try {
       await loadIndex();
     } catch (error) {
@@ -48,8 +50,9 @@ class Playground {
 
   /** @param {HTMLElement | undefined} screen */
   #show(screen) {
-    for (const other of [this.#front, this.#lesson, this.#player]) other.hidden = other !== screen;
-    this.#player.bar.hidden = this.#player.hidden;
+    for (const other of [this.#front, this.#lesson, this.#player, this.#akka]) other.hidden = other !== screen;
+    for (const player of [this.#player, this.#akka]) player.bar.hidden = player.hidden;
+    if (screen && screen !== this.#akka) this.#player.warmUp();
     if (screen !== this.#front) return;
     document.title = TITLE;
     if (!screen.hasChildNodes()) put(screen, gallery());
@@ -64,6 +67,7 @@ class Playground {
     const left = this.#leaving.signal;
     closeDialogs();
     this.#player.reset();
+    this.#akka.reset();
     try {
       if (hash.toLowerCase().startsWith(LESSON)) {
         this.#show(this.#lesson);
@@ -82,6 +86,11 @@ class Playground {
   /** @type {(link: import("./types.js").Link, resumes: boolean) => Promise<boolean>} */
   #openRun(link, resumes) {
     const isShared = link.saved && /^#(\d+|figure)\//i.test(location.hash);
+    if (link.saved?.setup.name === AKKA && !link.folder) {
+      this.#show(this.#akka);
+      document.title = `Akka.Cluster · ${TITLE}`;
+      return this.#akka.open(isShared ? { saved: link.saved } : link, { isTrusted: resumes || !isShared });
+    }
     const showsFigure = isShared || this.#isEmbedded ? !link.hidesFigure : undefined;
     this.#show(this.#player);
     return this.#player.open(link, { codeKey: link.edits && hashOf(location.hash), resumes, showsFigure });

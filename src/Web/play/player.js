@@ -83,14 +83,18 @@ export class RunPlayer extends HTMLElement {
     });
   }
 
-  /** Leaves the open run, and gets the engine ready for the lab's own algorithms. It comes before each open. */
+  /** Leaves the open run. It comes before each open. */
   reset() {
     this.#visits++;
-    this.backend.pause();
+    this.backend.close();
     this.notice.tell();
     this.#checker.stop();
     this.#valency.turnOff();
     this.#variants.forget();
+  }
+
+  /** Gets the engine ready for the lab's own algorithms. It comes between reset and open. */
+  warmUp() {
     this.backend.useCode(undefined).catch(error => error instanceof Stopped || this.notice.tell(error));
   }
 

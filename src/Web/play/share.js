@@ -18,17 +18,22 @@ async function saveSchedule(backend, note) {
   }
 }
 
-/** @type {(backend: Backend, source: import("./code.js").RunCode, hidesFigure: boolean) => Promise<void>} */
-export async function openShare(backend, { toShare: code, runsWhatIsShown }, hidesFigure) {
-  backend.pause();
-  const { saved, puzzle } = backend;
+/** @param {import("./types.js").Link} link Gives its address with a button that copies it, or why it has none. */
+export function linkField(link) {
   const copied = make("span", { "class": "hint", "aria-live": "polite" });
-  const note = make("p", { "aria-live": "polite" });
-  const link = await addressOf({ saved, puzzle: puzzle?.name, hidesFigure, ...code }).then(address => {
+  return addressOf(link).then(address => {
     const input = make("input", { "class": "link-field", "readonly": "", "value": address, "aria-label": "Link", "focus": () => input.select() });
     const copy = () => navigator.clipboard?.writeText(address).then(() => put(copied, "Copied."), () => input.focus()) ?? input.focus();
     return make("div", { class: "head" }, input, button("Copy", copy, { class: "primary" }), copied);
   }, error => make("p", { class: "bad" }, error.message));
+}
+
+/** @type {(backend: Backend, source: import("./code.js").RunCode, hidesFigure: boolean) => Promise<void>} */
+export async function openShare(backend, { toShare: code, runsWhatIsShown }, hidesFigure) {
+  backend.pause();
+  const { saved, puzzle } = backend;
+  const note = make("p", { "aria-live": "polite" });
+  const link = await linkField({ saved, puzzle: puzzle?.name, hidesFigure, ...code });
   openSheet("Share this run",
     make("p", {}, `The link holds the settings and the steps of all branches${code.edits ? ", and your code" : ""}. No server keeps any of it.`),
     saved && !runsWhatIsShown && make("p", { class: "warn" }, "Your last changes have not run, so the link lacks them. Press Run first."),

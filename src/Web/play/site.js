@@ -1,5 +1,8 @@
 // The files of the site.
 
+/** The name of the run of Akka.Cluster, in links. */
+export const AKKA = "akka";
+
 /** @type {Map<string, Promise<Blob>>} */
 const downloads = new Map();
 
@@ -26,6 +29,9 @@ export const parse = text => text.includes("null") ? JSON.parse(text, (_, value)
 
 /** @param {string} path */
 export const loadJson = async path => parse(await (await load(path)).text());
+
+/** The HOCON that Akka.Cluster starts with. */
+export const loadSettings = async () => (await load("bank.hocon")).text();
 
 /** @param {string} path Of JSON that is compressed with gzip. */
 async function loadPacked(path) {
@@ -93,6 +99,7 @@ export function isFirstRun(saved) {
  * @returns {Promise<import("../run/frames.js").Frame[]>} Its first frames, which the build has recorded if the gallery starts this run.
  */
 export async function openingOf(saved) {
+  if (JSON.stringify(saved) === JSON.stringify({ setup: { name: AKKA } })) return loadPacked(`openings/${AKKA}.pack`);
   const algorithm = algorithmOf(saved.setup.name);
   if (!algorithm?.nodes || !isFirstRun(saved)) return [];
   return loadPacked(`openings/${algorithm.name}.pack`);

@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{name: string, steered?: boolean, values?: Record<string, number>, seed?: number, faults?: string, users?: string,
- *   millis?: number, world?: Record<string, number | boolean>, file?: string, origin?: object}} Setup
+ *   millis?: number, world?: Record<string, number | boolean>, file?: string, origin?: object, hocon?: string}} Setup
  * @typedef {{setup: Setup, branches?: string[][], branch?: number, at?: number}} Saved A run, as links keep it.
  * @typedef {{holds?: boolean, sentence: string, way: string[], values: string[]}} Answer What the checker found.
  * @typedef {{file: string, line: number, column: number, endLine: number, endColumn: number, text: string}} Mistake
@@ -21,9 +21,11 @@
  *   chapters: {title: string, topics: Topic[]}[],
  *   lessons: {name: string, title: string, steps: number, runnable: number}[], packs: Record<string, Pack>}} Index
  *
+ * @typedef {{name: string, topic: string, title: string, answer: string, values?: Record<string, number>, settings?: string[],
+ *   script: string[]}} Question About Akka.Cluster. Each line of its script is a time in seconds and a command; the last has only a time.
  * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own or exercise.
  * @typedef {{saved?: Saved, folder?: Folder, edits?: Record<string, string>, puzzle?: string, shows?: string[], valency?: boolean,
- *   hidesFigure?: boolean}} Link
+ *   hidesFigure?: boolean, question?: Question}} Link
  *   What an address asks for. A figure of the course `shows` the figures with these titles.
  */
 

@@ -6,6 +6,9 @@ const MAX_WAIT_MS = 1100;
 /** After this many steps that changed nothing, such as a round of heartbeats, time passes so much faster until one does. */
 const ROUTINE_STEPS = 4;
 const ROUTINE_SPEED = 5;
+/** Akka.Cluster plays in real time. Its moments are half a second apart, and a hurry shows only every few. */
+const AKKA_MOMENTS_IN_A_HURRY = 4;
+const HURRY_SPEED = 100;
 const STEERED_STEP_MS = 1000;
 /** The stage moves on by itself for half a second after each tick. */
 const TICK_MS = 300;
@@ -15,6 +18,9 @@ export class Playback {
   #stopsAtEnd = false;
   #speed = 1;
   #timer = 0;
+  /** @type {((frame: import("./backend.js").Frame) => boolean) | undefined} Ends the hurry. */
+  #hasArrived;
+  #wasPlaying = false;
   /** @type {{now: number, slow?: number}} */
   #clock = { now: 0 };
   #clockSetAt = 0;
@@ -45,8 +51,16 @@ export class Playback {
     this.#schedule();
   }
 
+  /** @param {(frame: import("./backend.js").Frame) => boolean} hasArrived Until then it plays as fast as it can, and then as before. */
+  hurry(hasArrived) {
+    if (!this.#hasArrived) this.#wasPlaying = this.isPlaying;
+    this.#hasArrived = hasArrived;
+    this.play();
+  }
+
   pause() {
     this.isPlaying = false;
+    this.#hasArrived = undefined;
     this.#schedule();
   }
 
@@ -54,7 +68,15 @@ export class Playback {
   show(frame) {
     this.#clock = { now: frame.now };
     this.#backend.publish(frame);
+    if (this.#hasArrived?.(frame)) {
+      this.#hasArrived = undefined;
+      this.isPlaying = this.#wasPlaying;
+    }
     this.#schedule();
+  }
+
+  get #pace() {
+    return this.#hasArrived ? HURRY_SPEED : this.#speed;
   }
 
   #schedule() {
@@ -71,7 +93,8 @@ export class Playback {
       const last = scenario?.time?.steps.slice(-ROUTINE_STEPS) ?? [];
       const isRoutine = last.length > 0 && last.every(({ turn }) => !turn.why && !turn.isAsked);
       const gap = Math.max(1, nextDue - frame.now);
-      this.#clock.slow = Math.min(SLOW_MOTION, MAX_WAIT_MS * 1000 / gap) / this.#speed / (isRoutine ? ROUTINE_SPEED : 1);
+      const slow = frame.akka ? 1 : Math.min(SLOW_MOTION, MAX_WAIT_MS * 1000 / gap);
+      this.#clock.slow = slow / this.#pace / (isRoutine ? ROUTINE_SPEED : 1);
       const left = (nextDue - this.#clock.now) * this.#clock.slow / 1000;
       this.#timer = left > TICK_MS ? setTimeout(() => this.#schedule(), TICK_MS) : setTimeout(() => this.#next(), left);
     }
@@ -80,7 +103,8 @@ export class Playback {
 
   async #next() {
     const before = this.#backend.frame?.play;
-    const hasMoved = await this.#backend.tryTo({ do: "next" });
+    const count = this.#backend.frame?.akka && this.#pace >= HURRY_SPEED ? AKKA_MOMENTS_IN_A_HURRY : undefined;
+    const hasMoved = await this.#backend.tryTo({ do: "next", count });
     const after = this.#backend.frame?.play;
     if (after?.saved.setup.name === before?.saved.setup.name && (!hasMoved || after?.at === before?.at)) this.pause();
   }

@@ -5,6 +5,9 @@ import { RunEvents } from "./events.js";
 const SPEEDS = { slow: 0.4, normal: 1, fast: 4, fastest: 1000 };
 
 export class RunTransport extends HTMLElement {
+  steps = make("div", { class: "joined" },
+    button("Back", () => this.#step("back"), { "aria-keyshortcuts": "ArrowLeft" }),
+    button("Step", () => this.#step("step"), { "aria-keyshortcuts": "ArrowRight" }));
   #play = button("Play", () => this.#toggle(), { "class": "primary", "aria-keyshortcuts": "p" });
   #slider = make("input", { "type": "range", "min": 0, "max": 0, "aria-label": "The moment that is shown", "input": () => this.#slide() });
   #events = new RunEvents();
@@ -19,11 +22,8 @@ export class RunTransport extends HTMLElement {
     this.#backend = backend;
     const speed = make("select", { "aria-label": "Speed", "change": () => { backend.playback.speed = Number(speed.value); } },
       Object.entries(SPEEDS).map(([name, value]) => make("option", { value, selected: value === 1 }, name)));
-    const steps = make("div", { class: "joined" },
-      button("Back", () => this.#step("back"), { "aria-keyshortcuts": "ArrowLeft" }),
-      button("Step", () => this.#step("step"), { "aria-keyshortcuts": "ArrowRight" }));
     this.className = "head";
-    this.append(this.#play, steps, speed, make("div", { class: "track" }, this.#slider, this.#events), this.#clock);
+    this.append(this.#play, this.steps, speed, make("div", { class: "track" }, this.#slider, this.#events), this.#clock);
     backend.frames.add(frame => this.#show(frame));
     backend.ticks.add(() => say(this.#play, backend.playback.isPlaying ? "Pause" : "Play"));
     onEvent(this.#events, "jump", ({ at }) => {

@@ -30,7 +30,7 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
 
     public long Time => Akka.Now;
 
-    public string Name => FormattableString.Invariant($"{Time / 1e6:0.0} s");
+    public string Name => NameOf(Time);
 
     public AkkaFrame Akka { get; }
 
@@ -53,12 +53,14 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     public Cached<EventFrame>[] Marks { get; }
 
     /// <summary>Why the run cannot go on.</summary>
-    public string? Ending { get; set; }
+    public string? Ending { get; init; }
 
     /// <summary>To the command that led here.</summary>
-    public Reply? Reply { get; init; }
+    public ReplyFrame? Reply { get; init; }
 
     private long LastEvent { get; }
+
+    public static string NameOf(long time) => FormattableString.Invariant($"{time / 1e6:0.0} s");
 
     private Cached<EventFrame>[] MarksAfter(Cached<EventFrame>[] earlier)
     {

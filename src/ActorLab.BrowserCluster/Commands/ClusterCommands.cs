@@ -1,0 +1,91 @@
+using ActorLab.Applications;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Playground;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>The console at one moment of a run. Its commands end at once, since no time passes while they run.</summary>
+internal sealed class ClusterCommands
+{
+    private readonly HashSet<Command> _acting = new(ReferenceEqualityComparer.Instance);
+    private readonly Set<NodeId> _ids;
+    private readonly Func<LiveCluster> _reach;
+
+    /// <param name="now">What was seen.</param>
+    /// <param name="reach">Brings the nodes to that moment, which can take a while.</param>
+    public ClusterCommands(ClusterMoment now, Func<LiveCluster> reach)
+    {
+        _ids = [.. now.Akka.Nodes.Select(node => new NodeId(node.Name))];
+        _reach = reach;
+        var verdict = FaultSyntax.Verdict with { Parameters = [FaultSyntax.Verdict.Parameters[0].Optional()], Example = "live verdict" };
+        Palettes = new PaletteSet(
+        [
+            new Palette("cluster", "The Akka cluster: its members, and who reaches whom.", [.. NodeCommands.OnMembers.Select(Acts)]),
+            new Palette("node", FaultSyntax.NodeSummary,
+            [
+                .. NodeCommands.OnProcesses.Select(Acts),
+                With(FaultSyntax.List, c => c.Table(["node", "process"], now.Akka.Nodes.Select(Cell[] (node) => [node.Name, node.Life]))),
+            ]),
+            new Palette("partition", PartitionSyntax.Summary,
+                [.. NetworkCommands.OnCuts.Select(Acts), With(PartitionSyntax.Show, c => PartitionSyntax.ShowCuts(c, _ids, now.Faults.Cuts))]),
+            new Palette("link", "Delay or drop the packets between nodes.",
+            [
+                .. NetworkCommands.OnRules.Select(Acts),
+                With(LinkSyntax.Show, c => c.Table(LinkSyntax.Columns, now.Faults.Links.Select(LinkSyntax.RowOf))),
+            ]),
+            new Palette("live", "The verdict.", [With(verdict, c => VerdictTable.Show(c, now.Verdicts, ClusterMoment.NameOf))]),
+        ]);
+    }
+
+    public PaletteSet Palettes { get; }
+
+    /// <exception cref="BadInput">It is none of these commands.</exception>
+    public bool OnlyReads(string line) => !_acting.Contains(Parse(line).Command);
+
+    /// <summary>A refusal is thrown, unless the command only reads and has printed something.</summary>
+    public ReplyFrame Run(string line)
+    {
+        var (command, given) = Parse(line);
+        var reply = new Reply("");
+        try
+        {
+            command.Handler!(given.WritingTo(reply.Outputs.Add), CancellationToken.None).GetAwaiter().GetResult();
+            return Replies.Of(reply);
+        }
+        catch (CommandFailed failure) when (reply.Outputs.Count > 0 && !_acting.Contains(command))
+        {
+            return Replies.Failed(reply.Outputs, failure.Message);
+        }
+    }
+
+    private static Command With(Command syntax, Action<CommandContext> answer) => syntax with
+    {
+        Handler = (c, _) =>
+        {
+            answer(c);
+            return Task.CompletedTask;
+        },
+    };
+
+    private Command Acts(ActingCommand acting)
+    {
+        var command = With(acting.Syntax, c => acting.Act(_reach(), c));
+        _acting.Add(command);
+        return command;
+    }
+
+    private (Command Command, CommandContext Given) Parse(string line)
+    {
+        var (palette, name, given) = Commands.Parse(line, Palettes, _ids, WhyAbsent);
+        return (Palettes.Find(palette, name).Command, given);
+    }
+
+    private static string? WhyAbsent(string palette, string command) => (palette, command) switch
+    {
+        (_, "tail") or ("log", _) or ("cluster", "status" or "leader") => "is for a cluster of processes. Here the stage shows that.",
+        ("journal" or "fault", _) or ("partition", "flap") => "needs a cluster of processes: lab up --run akka starts one.",
+        _ => null,
+    };
+}

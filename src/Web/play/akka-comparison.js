@@ -1,0 +1,98 @@
+// The same faults under two settings, side by side. Each side has an engine of its own, so the open run stays as it is.
+import { openSheet } from "../base/dialogs.js";
+import { make, put, say } from "../base/dom.js";
+import { messageOf } from "../base/words.js";
+import { PageNotice } from "../run/page.js";
+import { RunTransport } from "../run/transport.js";
+import { RunView } from "../run/view.js";
+import { AkkaBackend } from "./akka-backend.js";
+
+/** @typedef {import("./types.js").Setup} Setup */
+
+/** With Akka's defaults, a cluster is over a crash after about 50 s. */
+const SECONDS_AFTER_FAULTS = 70;
+
+/** @param {string} move */
+const timeOf = move => Number.parseInt(move.slice(1), 10);
+
+class Side {
+  #progress = make("p", { class: "hint", role: "status" }, "Starting .NET…");
+  backend = new AkkaBackend(new PageNotice());
+
+  /**
+   * @param {string} title
+   * @param {Setup} setup
+   */
+  constructor(title, setup) {
+    this.title = title;
+    this.setup = setup;
+    this.backend.onProgress = text => say(this.#progress, text);
+    this.element = make("section", { class: "stack" }, make("h3", {}, title), this.backend.notice, this.#progress);
+    this.view = new RunView(this.backend);
+    this.view.inert = true;
+  }
+
+  /** @param {string[]} moves Gives its settings and its results, each by name. */
+  async play(moves) {
+    const { used } = await this.backend.examine(this.setup.hocon);
+    if (!await this.backend.open({ setup: this.setup, branches: [moves] })) throw new Error(`${this.title} did not run.`);
+    const { requests, events } = await this.backend.report();
+    const { frame, scenario, saved } = this.backend;
+    const decisions = events.filter(event => event.kind === "decision").map(({ at, label }) => `${this.backend.nameOf(at)}: ${label}`);
+    const broken = scenario?.verdicts?.filter(verdict => verdict.standing === "broken").map(verdict => verdict.name);
+    this.element.append(this.view);
+    return {
+      settings: new Map([...Object.entries(saved?.setup.values ?? {}).map(([key, value]) => ({ key, value: String(value) })), ...used]
+        .map(({ key, value }) => [key, value])),
+      results: new Map([
+        ["Seconds of outage", `${requests.outageSeconds}`],
+        ["Requests lost", `${requests.lost} of ${requests.lost + requests.answered}`],
+        ["Decisions", decisions.join("; ") || "none"],
+        ["Running at the end", this.backend.nodesThatAre("running").join(", ") || "no node"],
+        ["Broken checks", broken?.join(", ") || "none"],
+        ["At the end", frame?.play?.ending ?? frame?.akka?.explanation[0].text ?? ""],
+      ]),
+    };
+  }
+}
+
+/** @type {(sides: Side[], outcomes: Awaited<ReturnType<Side["play"]>>[]) => HTMLElement} */
+function tableOf(sides, outcomes) {
+  const [left, right] = outcomes.map(outcome => outcome.settings);
+  const differing = [...new Set([...left.keys(), ...right.keys()])].filter(key => left.get(key) !== right.get(key));
+  /** @type {(name: unknown, cells: unknown[]) => HTMLElement} */
+  const row = (name, cells) => make("tr", {}, make("th", { scope: "row" }, name), cells.map(cell => make("td", {}, cell)));
+  return make("table", {},
+    make("tr", {}, make("td", {}, differing.length === 0 && "No setting differs."), sides.map(side => make("th", {}, side.title))),
+    differing.map(key => row(make("code", {}, key), [left, right].map(settings => make("code", {}, settings.get(key) ?? "(Akka's default)")))),
+    [...outcomes[0].results.keys()].map(name => row(name, outcomes.map(outcome => outcome.results.get(name)))));
+}
+
+/** @type {(saved: import("./types.js").Saved, edited: Setup) => Promise<void>} */
+export async function openAkkaComparison({ setup, branches = [], branch = 0 }, edited) {
+  const moves = branches[branch] ?? [];
+  const commands = moves.filter(move => move.includes(" "));
+  const end = Math.max(...moves.map(timeOf), Math.max(0, ...commands.map(timeOf)) + SECONDS_AFTER_FAULTS * 1e6);
+  const sides = [new Side("As it runs now", setup), new Side("As edited", edited)];
+  const [leader, follower] = sides.map(side => side.backend);
+  const faults = commands.map(move => `${move.replace(/^\S+ /, "")} at ${leader.nameOf(timeOf(move))}`).join("; ");
+  const results = make("div", { class: "stack" });
+  const transport = new RunTransport(leader);
+  const sheet = openSheet("The same faults under two settings",
+    make("p", {}, `Both run for ${leader.nameOf(end)}, with ${faults || "no fault: make one first, and compare again"}. `,
+      make("span", { class: "hint" }, "A second of outage is one in which a lost request began.")),
+    results, make("div", { class: "pair" }, sides.map(side => side.element)));
+  sheet.classList.add("comparison");
+  sheet.addEventListener("close", () => {
+    for (const backend of [leader, follower]) {
+      backend.close();
+      backend.engine.stop();
+    }
+  });
+  try {
+    put(results, tableOf(sides, await Promise.all(sides.map(side => side.play([...commands, `@${end}`])))), transport);
+    leader.frames.add(({ now }) => follower.tryTo({ do: "go", time: now }));
+  } catch (error) {
+    put(results, make("p", { class: "bad" }, messageOf(error)));
+  }
+}

@@ -1,0 +1,139 @@
+// <akka-settings> edits the cluster's HOCON and size, and says which keys do not take effect.
+import { button, make, put } from "../base/dom.js";
+import { messageOf } from "../base/words.js";
+import { createEditor } from "./editor.js";
+import { loadSettings } from "./site.js";
+
+/** @typedef {import("./types.js").Setup} Setup */
+/** @typedef {{run: (setup: Setup, keepsFaults: boolean) => Promise<boolean>, compare: (setup: Setup) => unknown}} Actions */
+
+/** Pasted settings may hold passwords, so a draft lasts only as long as its tab. */
+const DRAFT = "actorlab.hocon.1";
+const MAX_LISTED = 100;
+const HEADINGS = { unknown: "Unknown to Akka", overridden: "Overridden by the page", foreign: "Not used here" };
+const HINT = "Edit these, or paste your own HOCON or App.config. A section such as n2 { akka… } is for one node.";
+
+/** @type {(text?: string) => string | undefined} Stores the draft of this entry of the history if one is given, and returns it. */
+function draft(text) {
+  const key = `${DRAFT} ${history.state?.key}`;
+  try {
+    if (text !== undefined) sessionStorage.setItem(key, text);
+    return sessionStorage.getItem(key) ?? undefined;
+  } catch {
+    return text;
+  }
+}
+
+export class AkkaSettings extends HTMLElement {
+  opener = button("Settings", () => this.#show(Boolean(this.hidden)), { "aria-keyshortcuts": "s", "aria-pressed": "false" });
+  #place = make("div", { class: "editor" });
+  #results = make("div", { "class": "results scroll", "tabindex": 0, "aria-live": "polite" });
+  #numbers = make("form", { class: "buttons numbers" });
+  #compare = button("Compare", () => this.#submit(setup => this.#actions.compare(setup)),
+    { title: "The same faults under the settings that run now and under these, side by side" });
+  /** @type {ReturnType<typeof createEditor> | undefined} */
+  #editor;
+  /** @type {Setup} */
+  #setup = { name: "" };
+  /** @type {string | undefined} Undefined while it is the bank's own. */
+  #text;
+  #backend;
+  #actions;
+
+  /**
+   * @param {import("./akka-backend.js").AkkaBackend} backend
+   * @param {Actions} actions
+   */
+  constructor(backend, actions) {
+    super();
+    this.#backend = backend;
+    this.#actions = actions;
+    this.className = "panel";
+    const buttons = make("div", { class: "buttons" },
+      button("Run", () => this.#run(true), { class: "primary", title: "The same faults under these settings" }), this.#compare,
+      button("Start over", () => this.#run(false), { title: "These settings, without the faults" }));
+    this.append(buttons, this.#numbers, this.#place, this.#results);
+    backend.frames.add(({ about }) => about && this.#showNumbers(about.parameters));
+  }
+
+  /** @type {(setup: Setup, isShown: boolean) => void} */
+  begin(setup, isShown) {
+    this.#setup = setup;
+    this.#text = draft() ?? setup.hocon;
+    this.#compare.disabled = true;
+    this.#editor?.then(editor => editor.forget(), () => {});
+    put(this.#numbers);
+    put(this.#results, make("p", { class: "hint" }, HINT));
+    this.#show(isShown);
+  }
+
+  /** @param {boolean} isShown */
+  async #show(isShown) {
+    this.hidden = !isShown;
+    this.opener.ariaPressed = String(isShown);
+    if (!isShown) return;
+    try {
+      this.#editor ??= createEditor(this.#place, { onChange: text => { this.#text = draft(text); }, onRun: () => this.#run(true) });
+      (await this.#editor).show("bank.hocon", this.#text ?? await loadSettings(), false);
+    } catch (error) {
+      this.#editor = undefined;
+      this.#backend.notice.tell(error);
+    }
+  }
+
+  /** @param {import("../run/frames.js").SettingFrame[]} parameters */
+  #showNumbers(parameters) {
+    this.#compare.disabled = false;
+    put(this.#numbers, parameters.map(({ name, summary, min, max }) => make("label", { title: summary }, `${name} `,
+      make("input", { type: "number", required: "", name, min, max, value: this.#backend.saved?.setup.values?.[name] }))));
+  }
+
+  /** @param {boolean} keepsFaults */
+  #run(keepsFaults) {
+    const wasWaiting = !this.#backend.frame;
+    this.#submit(async setup => {
+      if (await this.#actions.run(setup, keepsFaults) && wasWaiting) this.#show(false);
+    });
+  }
+
+  /** @param {(setup: Setup) => unknown} act Called unless the settings have a mistake. */
+  async #submit(act) {
+    if (!this.#numbers.reportValidity()) return;
+    const hocon = this.#text;
+    const entered = Object.fromEntries([...this.#numbers.querySelectorAll("input")].map(input => [input.name, input.valueAsNumber]));
+    this.#backend.pause();
+    put(this.#results, "Reading the settings…");
+    try {
+      this.#list(await this.#backend.examine(hocon));
+    } catch (error) {
+      return this.#refuse(messageOf(error));
+    }
+    act({ ...this.#setup, values: { ...this.#setup.values, ...entered }, hocon });
+  }
+
+  /** @param {string} sentence */
+  async #refuse(sentence) {
+    const line = Number(sentence.match(/^Line (\d+):/)?.[1]);
+    put(this.#results, make("p", { class: "bad" }, sentence));
+    const editor = await this.#editor;
+    if (!line) return;
+    editor?.underline([{ file: "", line, column: 1, endLine: line, endColumn: 1000, text: sentence }]);
+    editor?.goTo(line, 1);
+  }
+
+  /** @param {import("../run/frames.js").SettingsReport} report */
+  async #list({ used, ignored }) {
+    const editor = await this.#editor;
+    editor?.underline([]);
+    put(this.#results, make("p", {}, `Keys that take effect: ${used.length} of ${used.length + ignored.length}.`),
+      Object.entries(HEADINGS).map(([kind, heading]) => {
+        const keys = ignored.filter(setting => setting.kind === kind);
+        return keys.length > 0 && make("details", { open: kind === "unknown" && "" },
+          make("summary", { class: kind === "unknown" && "warn" }, `${heading}: ${keys.length}`),
+          make("ul", {}, keys.slice(0, MAX_LISTED).map(({ key, line, reason }) =>
+            make("li", {}, button(`Line ${line}`, () => editor?.goTo(line, 1)), " ", make("code", {}, key), " ", reason))));
+      }));
+  }
+}
+
+customElements.define("akka-settings", AkkaSettings);
