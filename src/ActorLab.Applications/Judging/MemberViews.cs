@@ -198,7 +198,7 @@ internal sealed class MemberViews
         States.Add(string.Join(", ", view.Members.Values.Where(one => one != "Removed").Order(StringComparer.Ordinal)));
     }
 
-    private MemberView Of(string host)
+    public MemberView Of(string host)
     {
         if (_all.FindLast(view => view.Host == host && view.EndedAt is null) is not { } running)
         {

@@ -62,7 +62,7 @@ internal sealed class LiveCluster
         _nodes[name] = node;
         Obey(Faults);
         Loop.After(Loop.DrawUpTo(StartsWithin), node.Process, () =>
-            node.Run(_settings.For(name, _firstNodes), _judges).ContinueWith(_ => Kill(node), TaskScheduler.Default));
+            node.Run(_settings.For(name, _firstNodes), _judges, _firstNodes.Length).ContinueWith(_ => Kill(node), TaskScheduler.Default));
     }
 
     public void Kill(RunningNode node)

@@ -40,16 +40,17 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process)
     };
 
     /// <summary>The node's program. Its process must call this, and end when the task does.</summary>
-    public async Task Run(Config config, NodeJudges judges)
+    public async Task Run(Config config, NodeJudges judges, int clusterSize)
     {
         try
         {
             var system = (ExtendedActorSystem)ActorSystem.Create(BankSettings.SystemName, config);
             Membership = Akka.Cluster.Cluster.Get(system);
             View = new AkkaView(system, NodeAddresses.NameOf);
-            JudgedEvents.Follow(system, NodeAddresses.NameOf);
+            EventTap.On(system, message => JudgedEvents.Tell(message, NodeAddresses.NameOf), JudgedEvents.Channels);
+            JudgedEvents.TellOfShutdown(system);
             Tick();
-            judges.Hear(Name, JudgedEvents.SettingsOf(Membership, Membership.Settings.SeedNodes.Count));
+            judges.Hear(Name, JudgedEvents.SettingsOf(Membership, clusterSize));
             Branch = await Branch.Open(system).ConfigureAwait(false);
             await system.WhenTerminated.ConfigureAwait(false);
         }

@@ -19,6 +19,7 @@ public sealed class StageSpecs
               const second = document.querySelector("main").appendChild(new (customElements.get("run-player"))());
               second.id = "second";
               second.reset();
+              second.warmUp();
               await second.open({ saved: { setup: { name: "raft" }, branches: [["@400000"]] } });
             }
             """);

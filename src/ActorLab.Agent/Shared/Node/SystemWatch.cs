@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Akka.Actor;
-using Akka.Cluster;
 using Akka.Event;
 
 namespace ActorLab.Agent;
@@ -18,16 +17,8 @@ internal sealed class SystemWatch(NodeAgent node)
     public void Follow(ExtendedActorSystem system)
     {
         var failures = new FailureWatch(system);
-        EventTap.On(
-            system, message => Hear(message, failures),
-            typeof(ActorStarted), typeof(ActorStopped), typeof(LogEvent), typeof(ClusterEvent.IMemberEvent),
-            typeof((string, string, bool)));
-        var shutdown = CoordinatedShutdown.Get(system);
-        shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "actorlab", () =>
-        {
-            AgentEvent.Tell(AgentEventKind.Ending, shutdown.ShutdownReason?.GetType().Name ?? "");
-            return Task.FromResult(Akka.Done.Instance);
-        });
+        EventTap.On(system, message => Hear(message, failures), [.. JudgedEvents.Channels, typeof((string, string, bool))]);
+        JudgedEvents.TellOfShutdown(system);
         new Thread(() => KeepTicking(system)) { IsBackground = true, Name = "actorlab" }.Start();
     }
 
@@ -45,9 +36,8 @@ internal sealed class SystemWatch(NodeAgent node)
     private void KeepTicking(ExtendedActorSystem system)
     {
         var cluster = node.Cluster;
-        var hasAkkasResolver = cluster.Settings.DowningProviderType == typeof(Akka.Cluster.SBR.SplitBrainResolverProvider);
-        var settings = new ClusterSettingsCheck(system.Settings.Config, node.Config.FirstNodes().Length).Report(hasAkkasResolver);
-        var holdUps = new HoldUpWatch(system, hasAkkasResolver);
+        var settings = JudgedEvents.SettingsOf(cluster, node.Config.FirstNodes().Length);
+        var holdUps = new HoldUpWatch(system, JudgedEvents.HasAkkasResolver(cluster));
         for (var isFirst = true; node.System == system && !system.WhenTerminated.IsCompleted; isFirst = false)
         {
             AgentEvent.Tell(AgentEventKind.Tick, $"{cluster.SelfUniqueAddress.Uid}");
@@ -73,26 +63,15 @@ internal sealed class SystemWatch(NodeAgent node)
 
     private void Hear(object message, FailureWatch failures)
     {
+        JudgedEvents.Tell(message, node.NameOf);
         switch (message)
         {
             case ActorStarted started:
                 failures.Hear(started);
                 node.Snapshots.Hear(started);
                 node.Queries.Hear(started);
-                TellIfUnique(AgentEventKind.Started, started.Subject);
-                break;
-            case ActorStopped stopped:
-                TellIfUnique(AgentEventKind.Stopped, stopped.Subject);
-                break;
-            case ClusterEvent.IMemberEvent { Member: var member }:
-                AgentEvent.Tell(AgentEventKind.Member, $"{member.UniqueAddress.Uid}", $"{node.NameOf(member.Address)} {member.Status}");
                 break;
             case LogEvent line:
-                if (line is Warning && line.LogClass?.FullName == HoldUpWatch.Resolver)
-                {
-                    AgentEvent.Tell(AgentEventKind.Decided, ""); // all its warnings come with a decision
-                }
-
                 _log.Tell(line);
                 failures.Hear(line);
                 break;
@@ -103,15 +82,7 @@ internal sealed class SystemWatch(NodeAgent node)
                 Claim(AgentJudges.Sometimes + claim, isTrue);
                 break;
             default:
-                break; // a tuple of the program's own
-        }
-    }
-
-    private static void TellIfUnique(AgentEventKind kind, IActorRef actor)
-    {
-        if (ActorTree.UniqueName(actor) is { } name)
-        {
-            AgentEvent.Tell(kind, name, actor.Path.Parent.Name);
+                break; // told above, or a tuple of the program's own
         }
     }
 }
