@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
+using ActorLab.Applications;
 using ActorLab.Core;
 using ActorLab.Tests.Architecture;
 
@@ -31,10 +32,15 @@ public sealed class FrameTypeTests
     public void The_pages_types_are_those_of_the_records()
     {
         var text = "// Generated from the C# records of the same names: see FrameTypeTests.\n\n/**\n";
-        for (var i = 0; i < _records.Count; i++)
-        {
-            text += TypedefOf(_records[i]);
-        }
+        text += TypedefsFrom(0);
+
+        // The site keeps all of Core. Elsewhere, the trimmer would remove getters that only reflection calls.
+        Assert.All(_records, record => Assert.Equal(typeof(Frame).Assembly, record.Assembly));
+
+        // The inspector's records come with Akka's assemblies, in a later download.
+        _records.Add(typeof(AkkaFrame));
+        text += TypedefsFrom(_records.Count - 1);
+        Assert.Distinct(_records.Select(record => record.Name));
 
         text += " */\n\nexport {};\n";
         var path = Path.Combine(Repository.Root, "src", "Web", "run", "frames.js");
@@ -44,9 +50,17 @@ public sealed class FrameTypeTests
         }
 
         Assert.Equal(text, File.ReadAllText(path), ignoreLineEndingDifferences: true);
+    }
 
-        // The site keeps all of Core. Elsewhere, the trimmer would remove getters that only reflection calls.
-        Assert.All(_records, record => Assert.Equal(typeof(Frame).Assembly, record.Assembly));
+    private string TypedefsFrom(int first)
+    {
+        var text = "";
+        for (var i = first; i < _records.Count; i++)
+        {
+            text += TypedefOf(_records[i]);
+        }
+
+        return text;
     }
 
     private string TypedefOf(Type record)
@@ -71,7 +85,8 @@ public sealed class FrameTypeTests
     private string FieldOf(PropertyInfo property)
     {
         var isOptional = new NullabilityInfoContext().Create(property).ReadState == NullabilityState.Nullable;
-        return $"{FrameJson.NameOf(property.Name)}{(isOptional ? "?" : "")}: {NameOf(property.PropertyType)}";
+        var type = property == typeof(Frame).GetProperty(nameof(Frame.Akka)) ? nameof(AkkaFrame) : NameOf(property.PropertyType);
+        return $"{FrameJson.NameOf(property.Name)}{(isOptional ? "?" : "")}: {type}";
     }
 
     private string NameOf(Type type) => type switch

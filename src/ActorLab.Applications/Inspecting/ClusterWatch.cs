@@ -19,6 +19,9 @@ internal sealed class ClusterWatch
 
     public ClusterWatch() => _words = new EventWords(_chronicle);
 
+    /// <summary>The microseconds to add to a node's time, if the host knows them. Otherwise they are estimated.</summary>
+    public Func<string, long>? ClockOffset { get; init; }
+
     /// <summary>The argument of this node's next <see cref="AkkaView.Snapshot"/>.</summary>
     public long CursorOf(string node) => _nodes.GetValueOrDefault(node)?.Cursor ?? 0;
 
@@ -66,7 +69,7 @@ internal sealed class ClusterWatch
         }
 
         // The quickest answer so far says most about the difference between the two clocks.
-        node.Offset = Math.Min(node.Offset, now - snapshot.At);
+        node.Offset = ClockOffset?.Invoke(process) ?? Math.Min(node.Offset, now - snapshot.At);
         node.Snapshot = snapshot with { At = snapshot.At + node.Offset, News = null };
         _words.LearnNames(snapshot.Gossip);
         if (snapshot.Resolver is not null)

@@ -59,7 +59,8 @@ internal sealed class EventWords(Chronicle chronicle)
             case NodeEvent.Leader:
                 var text = $"{node} now sees {(subject == node ? "itself" : subject)} as the leader.";
                 chronicle.Add(
-                    heard, new(AkkaEventKind.Leader, $"{subject} leads", text), new("is the new leader", Node: subject), $"{subject} leads");
+                    heard, new(AkkaEventKind.Leader, $"{subject} leads", text),
+                    new LogClue("is the new leader", Node: subject), $"{subject} leads");
                 break;
             case NodeEvent.Quarantine:
                 chronicle.Add(

@@ -11,7 +11,7 @@ internal static class MembershipSentences
         if (side.IsDowned)
         {
             string[] downed = [.. side.Names.Where(node => side.Member(node)?.Status == "Down")];
-            yield return side.Says(AkkaTopic.Membership, $"{Listed(downed, "is Down, and shuts itself", "are Down, and shut themselves")} down.");
+            yield return side.Says(AkkaTopic.Membership, $"{Listed(downed, "is", "are")} Down, and will shut down.");
             yield break;
         }
 
@@ -25,7 +25,7 @@ internal static class MembershipSentences
         else if (side.Gossip.Blockers.Length > 0)
         {
             yield return side.Says(AkkaTopic.Gossip, side.Unreachable.Length > 0
-                ? $"Gossip cannot converge {Until(side)}. Until then, the leader {side.Gossip.Leader} moves nobody to Up and removes nobody."
+                ? $"Gossip cannot converge {Until(side)}. Meanwhile, the leader {side.Gossip.Leader} moves nobody to Up and removes nobody."
                 : $"Gossip has not converged yet: {Unseen(side)}.");
         }
     }

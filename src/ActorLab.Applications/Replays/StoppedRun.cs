@@ -37,10 +37,6 @@ internal sealed class StoppedRun(WorkerPool pool, StormJob job) : IAkkaSurvey
         return [.. answers.Where(one => one.Value is not null).Select(one => (one.Key, Read<T>(one.Value!)))];
     }
 
-    /// <summary>The members as the named node sees them, or else the first that runs.</summary>
-    public async Task<NodeStatus> ViewOf(string? node, CancellationToken stopped) =>
-        Read<NodeStatus>(await AskOne(node, "status", stopped).ConfigureAwait(false));
-
     /// <summary>Runs it in a process that waits for a debugger, and stops that in the first handler from this time on.</summary>
     public Task Debug(CancellationToken stopped) => pool.DoFresh(job with { Breakpoint = new Breakpoint.Debug(At) }, stopped);
 

@@ -13,5 +13,6 @@ internal interface ILivePage : IAsyncDisposable
     Task<string> Serve();
 
     /// <summary>Has every frame made from now on, as if a browser were reading.</summary>
-    void Watch();
+    /// <param name="withAkka">Whether the frames also show the Akka cluster.</param>
+    void Watch(bool withAkka);
 }

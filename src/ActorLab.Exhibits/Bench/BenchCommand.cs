@@ -31,13 +31,18 @@ internal static class BenchCommand
         var seconds = Switches.Number("--seconds", "How long each run takes", 5, 1, 3600);
         var warmUp = Switches.Number("--warm-up", "Seconds of load before the first run of each start", 20, 0, 3600);
         var rounds = Switches.Number("--rounds", "How many starts; the median is reported", 3, 1, 100);
-        var against = Switches.Choice("--against", "What to compare with; page is the lab with its live page open", "nothing", "etcd", "nothing", "page");
+        var against = Switches.Choice(
+            "--against", "What to compare with; page is the lab with its live page open, and inspector adds Akka's layer to that page",
+            "nothing", "etcd", "nothing", "page", "inspector");
         return Build("raft", "Writes a second, latency, syncs and processor time under load.", [nodes, clients, seconds, warmUp, rounds, store, against], (parsed, stopped) =>
             ThroughputBench.Run(
                 start,
                 new ThroughputBench.Plan(
                     parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(clients), parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(warmUp),
-                    parsed.GetRequiredValue(rounds), parsed.GetRequiredValue(store), parsed.GetRequiredValue(against) == "etcd", parsed.GetRequiredValue(against) == "page"),
+                    parsed.GetRequiredValue(rounds), parsed.GetRequiredValue(store), parsed.GetRequiredValue(against) == "etcd", parsed.GetRequiredValue(against) == "page")
+                {
+                    Inspector = parsed.GetRequiredValue(against) == "inspector",
+                },
                 Renderer(), stopped));
     }
 

@@ -88,20 +88,24 @@ internal class LabTarget : BenchTarget
 /// A lab with its live page open or closed. The judge and the frames run in this process, so its processor time counts in both
 /// cases, and with it that of the clients.
 /// </summary>
-internal sealed class PageTarget(TemporaryLab bench, bool isOpen) : LabTarget(bench)
+internal sealed class PageTarget(TemporaryLab bench, string page) : LabTarget(bench)
 {
-    public override string Name => isOpen ? "page open" : "page closed";
+    public const string Closed = "page closed";
+    public const string Open = "page open";
+    public const string WithAkka = "page with Akka";
+
+    public override string Name => page;
 
     public override IReadOnlyList<(string Member, int Pid)> Processes => [.. base.Processes, ("lab", Environment.ProcessId)];
 
-    public static async Task<BenchTarget> Start(StartLab start, int members, string store, bool isOpen, CancellationToken stopped)
+    public static async Task<BenchTarget> Start(StartLab start, int members, string store, string page, CancellationToken stopped)
     {
         var started = await start(OptionsOf(members, store), _ => { }, stopped).ConfigureAwait(false);
-        if (isOpen)
+        if (page != Closed)
         {
-            started.Page!.Watch(); // every frame is made, whether or not its reader keeps up
+            started.Page!.Watch(page == WithAkka); // every frame is made, whether or not its reader keeps up
         }
 
-        return new PageTarget(started, isOpen);
+        return new PageTarget(started, page);
     }
 }

@@ -18,14 +18,19 @@ internal static class ThroughputBench
     /// <param name="Store">Of the lab.</param>
     /// <param name="Against">Whether etcd is measured too.</param>
     /// <param name="Page">Whether rounds with the live page closed and open alternate instead.</param>
-    public sealed record Plan(int Members, IReadOnlyList<int> Clients, int Seconds, int WarmUp, int Rounds, string Store, bool Against, bool Page = false);
+    public sealed record Plan(int Members, IReadOnlyList<int> Clients, int Seconds, int WarmUp, int Rounds, string Store, bool Against, bool Page = false)
+    {
+        /// <summary>Whether the page is always open, and rounds without and with the Akka inspector alternate.</summary>
+        public bool Inspector { get; init; }
+    }
 
     /// <exception cref="CommandFailed">etcd is not installed.</exception>
     public static async Task<int> Run(StartLab startLab, Plan plan, IRenderer renderer, CancellationToken stopped)
     {
-        var targets = plan.Page
-            ? [token => PageTarget.Start(startLab, plan.Members, plan.Store, isOpen: false, token),
-                token => PageTarget.Start(startLab, plan.Members, plan.Store, isOpen: true, token)]
+        var (without, with) = plan.Inspector ? (PageTarget.Open, PageTarget.WithAkka) : (PageTarget.Closed, PageTarget.Open);
+        var targets = plan.Page || plan.Inspector
+            ? [token => PageTarget.Start(startLab, plan.Members, plan.Store, without, token),
+                token => PageTarget.Start(startLab, plan.Members, plan.Store, with, token)]
             : await Targets(startLab, plan.Members, plan.Store, plan.Against).ConfigureAwait(false);
         renderer.Show(new Output.Line([
             $"{plan.Members} members, lab store {plan.Store}, {WriteLoad.ValueBytes}-byte values, closed-loop clients over gRPC (etcd's KV.Put), "
@@ -50,11 +55,13 @@ internal static class ThroughputBench
         renderer.Show(new Output.Table(
             ["target", Column.Right("clients"), Column.Right("writes/s"), Column.Right("p50 ms"), Column.Right("p99 ms"), Column.Right("writes a sync"), Column.Right("syncs/s, all"), Column.Right("CPU us/write"), Column.Right("failed")],
             [.. plan.Clients.SelectMany(clients => Names(results).Select(name => Row(Of(results, name, clients))))]));
-        if (plan.Against)
+        if (plan.Against || plan.Inspector)
         {
+            var (measured, baseline) = plan.Against ? ("lab", "etcd") : (with, without);
             renderer.Show(new Output.Table(
-                [Column.Right("clients"), Column.Right("writes/s, lab to etcd"), Column.Right("p50"), Column.Right("p99"), "writes/s of each round"],
-                [.. plan.Clients.Select(clients => Ratio(Of(results, "lab", clients), Of(results, "etcd", clients)))]));
+                [Column.Right("clients"), Column.Right($"writes/s, {measured} to {baseline}"), Column.Right("p50"), Column.Right("p99"),
+                    "writes/s of each round"],
+                [.. plan.Clients.Select(clients => Ratio(Of(results, measured, clients), Of(results, baseline, clients)))]));
         }
 
         return results.All(result => result.Failures == 0) ? ExitCode.Success : ExitCode.Failed;
@@ -86,12 +93,12 @@ internal static class ThroughputBench
         rounds.Sum(round => round.Failures),
     ];
 
-    private static Cell[] Ratio(List<WriteLoad.Result> lab, List<WriteLoad.Result> etcd) =>
+    private static Cell[] Ratio(List<WriteLoad.Result> measured, List<WriteLoad.Result> baseline) =>
     [
-        lab[0].Clients,
-        Text(Median(lab, round => round.WritesPerSecond) / Median(etcd, round => round.WritesPerSecond)),
-        Text(Median(lab, round => round.Millis(50)) / Median(etcd, round => round.Millis(50))),
-        Text(Median(lab, round => round.Millis(99)) / Median(etcd, round => round.Millis(99))),
-        $"{Each(lab, round => round.WritesPerSecond)} to {Each(etcd, round => round.WritesPerSecond)}",
+        measured[0].Clients,
+        Text(Median(measured, round => round.WritesPerSecond) / Median(baseline, round => round.WritesPerSecond)),
+        Text(Median(measured, round => round.Millis(50)) / Median(baseline, round => round.Millis(50))),
+        Text(Median(measured, round => round.Millis(99)) / Median(baseline, round => round.Millis(99))),
+        $"{Each(measured, round => round.WritesPerSecond)} to {Each(baseline, round => round.WritesPerSecond)}",
     ];
 }

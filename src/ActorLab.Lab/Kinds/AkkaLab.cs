@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 
@@ -28,11 +29,14 @@ internal abstract class AkkaLab(LabParts parts, Func<LiveLab, FrameSource> frame
         var leaders = new LeaderWatch(Parts.Supervisor, Parts.Survey, Parts.Board, Parts.Faults, Parts.Diary);
         var departure = new MemberDeparture(Parts.Supervisor, Parts.Survey, Parts.Nodes);
         var members = new MemberCommands(Parts.Survey, Parts.Nodes, Parts.Setup, Akka, departure);
-        return new ClusterPalette(Parts.Supervisor, Parts.Survey, Akka, leaders, members).Palette;
+        return new ClusterPalette(Parts.Survey, Live.Inspector, leaders, members).Palette;
     }
 
-    protected IEnumerable<Palette> ActorSystemPalettes() =>
-        [new ActorPalette(Akka).Palette, new ShardingPalette(Akka).Palette, new RemotePalette(Akka).Palette];
+    protected IEnumerable<Palette> ActorSystemPalettes()
+    {
+        var inspector = new InspectorPalettes(Live.Inspector);
+        return [inspector.Actor, inspector.Sharding, InspectorPalettes.With(inspector.Remote, [new RemoteTail(Akka).Command])];
+    }
 
     /// <returns>How long it took.</returns>
     protected async Task<TimeSpan> StartCluster(LaunchRequest launch, Func<Task>? meanwhile, CancellationToken stopped)

@@ -34,7 +34,7 @@ internal sealed class TemporaryPage(TemporaryLab temporary) : ILivePage
         return Lab.Live.NewLink();
     }
 
-    public void Watch() => Lab.Live.Stream.Join();
+    public void Watch(bool withAkka) => Lab.Live.Stream.Join(wantsAkka: withAkka);
 
     public async ValueTask DisposeAsync()
     {

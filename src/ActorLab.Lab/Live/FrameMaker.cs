@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -26,12 +27,14 @@ internal sealed class FrameMaker(IReadOnlyList<NodeWatch> nodes, FaultPlans plan
         var flaps = plans.Flapping is not null;
         var struck = live.FaultsSoFar;
         var oldest = now - OperationLog.WindowMicros;
+        var akka = live.Source is AppFrame || (live.Source is RoleFrame && live.Stream.IsAkkaWanted) ? live.Inspector.Watch() : null;
         var frame = new Frame(
             now, [.. nodes.Select(node => node.Frame)], [.. faults.Cuts.Select(cut => cut.ToString())],
             [.. faults.Links.Select(rule => new RuleFrame(rule.Id, rule.ToString()))])
         {
             Millis = now - _last > OperationLog.UnwatchedMicros ? 0 : (now - _last) / 1000,
             Flaps = flaps,
+            Akka = akka,
             Bands = [.. FaultDiary.Bands(struck, oldest).TakeLast(MaxBands)],
         };
         var outputs = new List<JsonObject>();
@@ -40,6 +43,6 @@ internal sealed class FrameMaker(IReadOnlyList<NodeWatch> nodes, FaultPlans plan
         frame = live.Source.Complete(frame, nodes, figures);
         frame = frame with { Experiment = [.. outputs], Events = [.. live.Events.Since(oldest, struck)] };
         _last = now;
-        return (frame, changed > 0 || flaps || live.Source.IsBusy);
+        return (frame, changed > 0 || flaps || live.Source.IsBusy || akka?.Explanation[0].Topic < AkkaTopic.Calm);
     }
 }

@@ -24,10 +24,13 @@ internal sealed class FrameStream(Func<CancellationToken, Task<(Frame Frame, boo
 
     private readonly Lock _lock = new();
     private readonly SemaphoreSlim _wake = new(0, 1);
-    private volatile (Channel<byte[]> Channel, bool OnlyWatches)[] _readers = [];
+    private volatile (Channel<byte[]> Channel, bool OnlyWatches, bool WantsAkka)[] _readers = [];
+
+    /// <summary>Whether a reader has asked for the Akka cluster under the algorithms.</summary>
+    public bool IsAkkaWanted => Array.Exists(_readers, reader => reader.WantsAkka);
 
     /// <returns>Lines of JSON; null if there are too many readers.</returns>
-    public ChannelReader<byte[]>? Join(bool onlyWatches = false)
+    public ChannelReader<byte[]>? Join(bool onlyWatches = false, bool wantsAkka = false)
     {
         var channel = Channel.CreateBounded<byte[]>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
         lock (_lock)
@@ -37,7 +40,7 @@ internal sealed class FrameStream(Func<CancellationToken, Task<(Frame Frame, boo
                 return null;
             }
 
-            _readers = [.. _readers, (channel, onlyWatches)];
+            _readers = [.. _readers, (channel, onlyWatches, wantsAkka)];
         }
 
         Wake();

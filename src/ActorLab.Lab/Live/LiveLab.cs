@@ -16,6 +16,7 @@ internal sealed class LiveLab : IAsyncDisposable
     {
         _folder = lab.Folder;
         _diary = lab.Diary;
+        Inspector = new LabInspector(lab, _ended.Token);
         Source = sourceFor(this);
         Judge = new LiveJudge(lab.Board, lab.Folder, lab.Machines, lab.Diary, plan => Describe(plan, lab.Board), _ended.Token)
         {
@@ -29,6 +30,8 @@ internal sealed class LiveLab : IAsyncDisposable
         lab.Time.Changed += Stream.Wake;
         _running = Task.WhenAll(Judge.KeepUp(), Stream.Run(_ended.Token));
     }
+
+    public LabInspector Inspector { get; }
 
     public LivePictures Pictures { get; }
 

@@ -66,7 +66,7 @@ internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, Cancellation
     {
         var token = LabSecurity.BearerOf(context.Request);
         var onlyWatches = live.Access.OnlyWatches(token);
-        if (live.Stream.Join(onlyWatches) is not { } frames)
+        if (live.Stream.Join(onlyWatches, wantsAkka: context.Request.Query.ContainsKey("akka")) is not { } frames)
         {
             var most = onlyWatches ? FrameStream.MaxWatchers : FrameStream.MaxReaders;
             await LabSecurity.RefuseWith(context, StatusCodes.Status429TooManyRequests, $"{most} pages are already open: close one.").ConfigureAwait(false);

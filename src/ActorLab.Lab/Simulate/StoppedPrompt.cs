@@ -155,8 +155,8 @@ internal sealed class StoppedPrompt
         {
             Parameters = [Parameter.Node("node", "whose view to show; the first running node's if omitted").AsSwitch()],
             Example = "cluster show --node n2",
-            Handler = async (c, stopped) =>
-                ClusterPalette.ShowMembers(c, await _run.ViewOf(c.NodeOrNull("node"), stopped).ConfigureAwait(false)),
+            Handler = async (c, stopped) => ClusterCommands.ShowMembers(
+                c, await _run.Ask<Agent.NodeSnapshot>(c.NodeOrNull("node"), "snapshot", stopped).ConfigureAwait(false)),
         },
     ]);
 

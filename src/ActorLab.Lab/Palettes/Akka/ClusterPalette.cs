@@ -1,3 +1,4 @@
+using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -5,20 +6,10 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary><c>cluster</c>: the members of the Akka cluster.</summary>
-internal sealed class ClusterPalette(
-    Supervisor supervisor, NodeSurvey survey, AkkaSurvey akka, LeaderWatch leaderWatch, MemberCommands members)
+internal sealed class ClusterPalette(NodeSurvey survey, LabInspector inspector, LeaderWatch leaderWatch, MemberCommands members)
 {
-    private static readonly TimeSpan TailPause = TimeSpan.FromMilliseconds(500);
-    private static readonly Parameter Asked = Parameter.Node("node", "whose view to show; the best-connected node's if omitted").AsSwitch();
-
-    public Palette Palette => new("cluster", "The Akka cluster: its members, and who reaches whom.",
+    public Palette Palette => InspectorPalettes.With(new InspectorPalettes(inspector).Cluster,
     [
-        new Command("show", "The members as one node sees them.")
-        {
-            Parameters = [Asked],
-            Example = "cluster show",
-            Handler = Handlers.OrFailed(Show),
-        },
         new Command("status", "Each node's own view, side by side.")
         {
             Example = "cluster status",
@@ -40,32 +31,18 @@ internal sealed class ClusterPalette(
         .. members.All,
     ]);
 
-    public static void ShowMembers(CommandContext c, NodeStatus status)
+    /// <summary>Akka calls a node Removed also before it has joined.</summary>
+    private static string MembershipOf(NodeStatus status, AkkaFrame? frame)
     {
-        c.Table(
-            ["node", "address", "roles", "status", "reachable"],
-            status.Members.Select(member => new[]
-            {
-                Cell.Strong(member.Node), member.Address, $"[{string.Join(", ", member.Roles)}]", StatusCell(member.Status),
-                member.Reachable ? Cell.Good("reachable") : Cell.Bad("unreachable"),
-            }));
-        c.Line($"Count: {status.Members.Count} nodes, as {status.Node} sees them", Tone.Dim);
-    }
-
-    private async Task Show(CommandContext c, CancellationToken stopped)
-    {
-        var status = await akka.ViewOf(c.NodeOrNull("node"), stopped).ConfigureAwait(false);
-        ShowMembers(c, status);
-        var outside = supervisor.Nodes.Where(node => status.Members.All(member => member.Node != node.Name)).ToList();
-        if (outside.Count > 0)
-        {
-            c.Line($"Not in the cluster: {string.Join(", ", outside.Select(node => $"{node.Name} ({NodeSurvey.LifeOf(node).Text})"))}", Tone.Warn);
-        }
+        var hasEnded = frame?.Nodes.FirstOrDefault(node => node.Name == status.Node)?.Snapshot?.HasEnded;
+        return status.ClusterStatus == "Removed" && hasEnded == false ? "not joined" : status.ClusterStatus;
     }
 
     private async Task Status(CommandContext c, CancellationToken stopped)
     {
         var statuses = await survey.Statuses(stopped).ConfigureAwait(false);
+        var isAnyOutside = statuses.Any(status => status.Answer?.ClusterStatus == "Removed");
+        var frame = isAnyOutside ? await inspector.Look(stopped).ConfigureAwait(false) : null;
         c.Table(
             ["node", "process", "member", Column.Right("sees up"), "sees unreachable", "sees leader", Column.Right("uptime"), Column.Right("incarnation"), Column.Right("faults")],
             statuses.Select(s => s.Answer is { } answer
@@ -73,7 +50,7 @@ internal sealed class ClusterPalette(
                 {
                     Cell.Strong(s.Node.Name),
                     NodeSurvey.LifeOf(s.Node),
-                    StatusCell(answer.ClusterStatus),
+                    ClusterCommands.StatusCell(MembershipOf(answer, frame)),
                     answer.Members.Count(m => m.Status == "Up"),
                     Cell.Bad(string.Join(",", answer.Members.Where(m => !m.Reachable).Select(m => m.Node))),
                     answer.Leader,
@@ -82,6 +59,10 @@ internal sealed class ClusterPalette(
                     answer.FaultPlanVersion,
                 }
                 : [Cell.Strong(s.Node.Name), NodeSurvey.LifeOf(s.Node), Cell.Dim("no answer"), "", "", "", "", "", ""]));
+        foreach (var sentence in frame?.Explanation.Where(sentence => sentence.Topic == AkkaTopic.BlockedJoin) ?? [])
+        {
+            c.Line(sentence.Text, Tone.Warn);
+        }
     }
 
     private async Task Leader(CommandContext c, CancellationToken stopped)
@@ -113,11 +94,21 @@ internal sealed class ClusterPalette(
         }
 
         var seen = new Dictionary<string, string>(StringComparer.Ordinal);
+        var began = TraceRing.Now;
+        var shown = 0L;
         try
         {
             while (true)
             {
-                await foreach (var (what, value) in Facts(limit.Token).ConfigureAwait(false))
+                // The nodes keep their events, so these include the states that begin and end between two looks.
+                var frame = await inspector.Look(limit.Token).ConfigureAwait(false);
+                foreach (var told in inspector.EventsAfter(shown).Where(told => told.At >= began))
+                {
+                    ClusterCommands.ShowEvent(c, $"{DateTimeOffset.UnixEpoch.AddMicroseconds(told.At).ToLocalTime():HH:mm:ss.f}", told);
+                    shown = told.Number;
+                }
+
+                await foreach (var (what, value) in Facts(frame, limit.Token).ConfigureAwait(false))
                 {
                     if (!seen.TryGetValue(what, out var before) || before != value)
                     {
@@ -125,8 +116,6 @@ internal sealed class ClusterPalette(
                         seen[what] = value;
                     }
                 }
-
-                await Task.Delay(TailPause, limit.Token).ConfigureAwait(false);
             }
         }
         catch (OperationCanceledException) when (!stopped.IsCancellationRequested)
@@ -136,7 +125,7 @@ internal sealed class ClusterPalette(
     }
 
     private async IAsyncEnumerable<(string What, string Value)> Facts(
-        [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken stopped)
+        AkkaFrame frame, [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken stopped)
     {
         foreach (var (scenario, leader) in await survey.Leaders(stopped).ConfigureAwait(false))
         {
@@ -148,12 +137,10 @@ internal sealed class ClusterPalette(
             yield return ($"{node.Name} process", NodeSurvey.LifeOf(node).Text);
             if (answer is not null)
             {
-                yield return ($"{node.Name} member", answer.ClusterStatus);
+                yield return ($"{node.Name} member", MembershipOf(answer, frame));
                 var unreachable = answer.Members.Where(m => !m.Reachable).Select(m => m.Node).ToList();
                 yield return ($"{node.Name} does not reach", unreachable.Count == 0 ? "nobody" : string.Join(",", unreachable));
             }
         }
     }
-
-    private static Cell StatusCell(string status) => status == "Up" ? Cell.Good(status) : Cell.Warn(status);
 }

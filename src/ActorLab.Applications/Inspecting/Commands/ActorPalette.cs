@@ -1,8 +1,9 @@
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Lab;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Applications;
 
 /// <summary><c>actor</c>: the actors of the nodes' Akka systems.</summary>
 internal sealed class ActorPalette(IAkkaSurvey akka)
@@ -14,11 +15,11 @@ internal sealed class ActorPalette(IAkkaSurvey akka)
             Parameters =
             [
                 Parameter.Node("node", "whose; the first running node's if omitted").AsSwitch(),
-                Parameter.Text("start", "the path to begin at", 1_000).AsSwitch().Or("/user"),
-                Parameter.Integer("depth", "how many levels below it").AsSwitch().Between(0, 100).Or(4),
+                Parameter.Text("start", "the path to begin at", 1_000).AsSwitch().Or("/user").Short('s'),
+                Parameter.Integer("depth", "how many levels below it").AsSwitch().Between(0, 100).Or(4).Short('d'),
             ],
             Example = "actor hierarchy --start /system --depth 1",
-            Handler = Handlers.OrFailed(Hierarchy),
+            Handler = Hierarchy,
         },
         new Command("singletons", "Shows where each cluster singleton lives, sharding's coordinators included.")
         {
@@ -32,9 +33,17 @@ internal sealed class ActorPalette(IAkkaSurvey akka)
         },
     ]);
 
+    /// <summary>People paste paths from logs, with an address in front and an incarnation after them.</summary>
+    public static string LocalPath(string path)
+    {
+        var address = path.IndexOf("://", StringComparison.Ordinal);
+        var start = address < 0 ? 0 : path.IndexOf('/', address + "://".Length);
+        return start < 0 ? "/" : "/" + path[start..].Split('#')[0].Trim('/');
+    }
+
     private async Task Hierarchy(CommandContext c, CancellationToken stopped)
     {
-        var question = $"actors?path={Uri.EscapeDataString(c.Text("start"))}&depth={c.Integer("depth")}";
+        var question = $"actors?path={Uri.EscapeDataString(LocalPath(c.Text("start")))}&depth={c.Integer("depth")}";
         var actors = await akka.Ask<List<ActorLine>>(c.NodeOrNull("node"), question, stopped).ConfigureAwait(false);
         c.Table(
             ["actor", "type", Column.Right("children"), Column.Right("queued")],

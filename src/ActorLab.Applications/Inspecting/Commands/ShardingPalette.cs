@@ -1,15 +1,16 @@
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Lab;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Applications;
 
 /// <summary>
 /// <c>cluster-sharding</c>: what each node really hosts. It does not ask the coordinator, so it works during a partition.
 /// </summary>
 internal sealed class ShardingPalette(IAkkaSurvey akka)
 {
-    private static readonly Parameter Region = Parameter.Text("region", "a name from show-regions", 200);
+    public static readonly Parameter Region = Parameter.Text("region", "a name from show-regions", 200).Short('r');
 
     public Palette Palette => new("cluster-sharding", "Akka.Cluster.Sharding: regions, shards and entities.",
     [

@@ -1,0 +1,48 @@
+using ActorLab.Agent;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>Actor systems in this process. Every task that it returns is complete.</summary>
+/// <param name="frame">Gives the present frame.</param>
+/// <param name="viewOf">Gives the inspector of a node that runs.</param>
+internal sealed class InProcessCluster(Func<AkkaFrame> frame, Func<string, AkkaView?> viewOf) : IInspectedCluster
+{
+    public Task<AkkaFrame> Look(CancellationToken stopped) => Task.FromResult(frame());
+
+    public Task<bool> Crash(string node, string path, CancellationToken stopped) => Task.FromResult(Running(node).Crash(path));
+
+    public Task<T> Ask<T>(string? node, string question, CancellationToken stopped)
+        where T : class => Task.FromResult(Answer<T>(node ?? Answering()[0], question));
+
+    public Task<List<(string Node, T Answer)>> AskAll<T>(OutputWriter c, string question, CancellationToken stopped)
+        where T : class
+    {
+        var answering = Answering();
+        if (frame().Nodes.Select(node => node.Name).Except(answering).ToList() is [_, ..] silent)
+        {
+            c.Line($"No answer from {string.Join(", ", silent)}.", Tone.Warn);
+        }
+
+        return Task.FromResult(answering.ConvertAll(node => (node, Answer<T>(node, question))));
+    }
+
+    private List<string> Answering()
+    {
+        List<string> names = [.. frame().Nodes.Where(node => node is { IsStale: false, Snapshot: not null }).Select(node => node.Name)];
+        return names.Count > 0 ? names : throw new CommandFailed("No node answers.");
+    }
+
+    private AkkaView Running(string node) =>
+        Answering().Contains(node) && viewOf(node) is { } view ? view : throw new CommandFailed($"{node} is down, paused or starting.");
+
+    private T Answer<T>(string node, string question)
+        where T : class
+    {
+        var parts = question.Split('?', '&');
+        var query = parts.Skip(1).Select(pair => pair.Split('=')).ToDictionary(pair => pair[0], pair => Uri.UnescapeDataString(pair[1]));
+        return Running(node).Answer(parts[0], query.GetValueOrDefault) as T ?? throw new CommandFailed($"{node} has no such actor.");
+    }
+}
