@@ -19,9 +19,9 @@ internal static class Inspected
     private const string Manager = "Singleton.ClusterSingletonManager";
 
     // Actors.
-    public static readonly AkkaMember Instance = Row("Akka", "Actor.ActorCell", "_actor", "ActorBase");
+    public static readonly AkkaMember Instance = Row("Akka", "Actor.ActorCell", "Actor", "ActorBase");
     public static readonly AkkaMember Children =
-        Row("Akka", "Actor.Internal.ChildrenContainerBase", "_children", "IImmutableDictionary`2");
+        Row("Akka", "Actor.Internal.ChildrenContainerBase", "InternalChildren", "IImmutableDictionary`2");
     public static readonly AkkaMember IsRecovering = Row("Akka.Persistence", "Eventsourced", "IsRecovering", "Boolean");
     public static readonly AkkaMember LastEvent = Row("Akka.Persistence", "Eventsourced", "LastSequenceNr", "Int64");
 

@@ -3,7 +3,7 @@
 /**
  * @typedef {{now: number, nodes: NodeFrame[], cuts: string[], rules: RuleFrame[], scenarios: ScenarioFrame[], events: EventFrame[],
  *   millis: number, flaps: boolean, bands: FaultBand[], experiment: import("./backend.js").Output[], isApplication: boolean,
- *   isProgram: boolean, play?: PlayFrame, about?: AboutFrame, trouble?: string, reply?: ReplyFrame}} Frame
+ *   isProgram: boolean, akka?: AkkaFrame, play?: PlayFrame, about?: AboutFrame, trouble?: string, reply?: ReplyFrame}} Frame
  * @typedef {{path: string, type: string, disk: FieldFrame[], memory: FieldFrame[], source?: string}} ActorDetails
  * @typedef {{name: string, life: string, pid?: number, machine?: string}} NodeFrame
  * @typedef {{id: string, text: string}} RuleFrame
@@ -62,6 +62,46 @@
  *   allowed: string[], minimum?: number, maximum?: number}} ParameterFrame
  * @typedef {{id: number, parent: number, depth: number, isHead: boolean}} TreePlace
  * @typedef {{from: string, number?: number}} SenderFrame
+ * @typedef {{now: number, nodes: AkkaNode[], singletons: SingletonFrame[], explanation: AkkaSentence[], events: AkkaEvent[],
+ *   log: AkkaLogLine[], entities: EntityStep[]}} AkkaFrame
+ * @typedef {{name: string, life: string, isStale: boolean, snapshot?: NodeSnapshot}} AkkaNode
+ * @typedef {{path: string, phase: "running" | "unknown" | "handingOver" | "takingOver" | "missing" | "duplicated", homes: string[],
+ *   buffered: number, next?: string, missingSince?: number, lastGapMillis?: number}} SingletonFrame
+ * @typedef
+ *   {{topic: "splitBrain" | "blockedJoin" | "downing" | "detector" | "membership" | "singleton" | "sharding" | "gossip" | "quarantine" | "calm" | "outside",
+ *   side: string[], text: string}} AkkaSentence
+ * @typedef {{kind: "member" | "unreachable" | "reachable" | "leader" | "decision" | "quarantine" | "singleton" | "shards" | "restart",
+ *   label: string, text: string, number: number, at: number, seenBy: string[], log?: AkkaLogLine}} AkkaEvent
+ * @typedef {{at: number, node: string, level: string, text: string}} AkkaLogLine
+ * @typedef {{at: number, node: string, region: string, shard: string, entity: string, kind: string, lastEvent?: number}} EntityStep
+ * @typedef {{node: string, uid: number, at: number, settings: SettingsView, gossip: GossipView, hasEnded: boolean, joining?: JoinView,
+ *   gossipReceived?: number, heartbeats: HeartbeatView[], resolver?: ResolverView, refused: RefusedPeer[], singletons: ManagerView[],
+ *   proxies: ProxyView[], regions: RegionView[], coordinators: CoordinatorView[], mailboxes: MailboxView[], restarts: number,
+ *   deadLetters: number, news?: NodeNews}} NodeSnapshot
+ * @typedef {{downing: string, heartbeatMillis: number, threshold: number, removalMarginMillis: number,
+ *   minimums: MemberMinimum[]}} SettingsView
+ * @typedef {{members: GossipMember[], leader?: string, oldest?: string, version?: string, hasConverged?: boolean, seenBy: string[],
+ *   suspicions: Suspicion[], blockers: Blocker[]}} GossipView
+ * @typedef {{seeds: string[], isAskingSeeds: boolean, foundsInMillis?: number}} JoinView
+ * @typedef {{peer: string, silentMillis: number, phi: number}} HeartbeatView
+ * @typedef {{strategy: string, stableAfterMillis: number, isResponsible: boolean, role?: string, decidesInMillis?: number,
+ *   downsAllInMillis?: number, wouldDecide?: string}} ResolverView
+ * @typedef {{peer: string, quarantinedUid?: number, gatedMillis?: number}} RefusedPeer
+ * @typedef {{path: string, state: string, runs: boolean, role?: string, waitsFor?: string, startsInMillis?: number}} ManagerView
+ * @typedef {{singleton: string, buffered?: number, target?: string}} ProxyView
+ * @typedef {{name: string, isProxy: boolean, shardCount: number, entities: number, shards: ShardView[], role?: string,
+ *   coordinator?: string, buffered?: number}} RegionView
+ * @typedef {{region: string, moving: string[], allocations: Allocation[]}} CoordinatorView
+ * @typedef {{path: string, queued: number}} MailboxView
+ * @typedef {{cursor: number, events: NodeEvent[], entities: EntityStep[]}} NodeNews
+ * @typedef {{count: number, role?: string}} MemberMinimum
+ * @typedef {{node: string, address: string, uid: number, status: string, isReachable: boolean, roles: string[], version: string,
+ *   upNumber?: number}} GossipMember
+ * @typedef {{observer: string, subject: string, isQuarantined: boolean}} Suspicion
+ * @typedef {{node: string, isUnreachable: boolean}} Blocker
+ * @typedef {{id: string, entities: number, names: string[]}} ShardView
+ * @typedef {{node: string, shards: number, hasEnded: boolean}} Allocation
+ * @typedef {{number: number, at: number, kind: string, subject: string, detail: string, address?: string, uid?: number}} NodeEvent
  */
 
 export {};

@@ -62,7 +62,7 @@ public sealed class AppUpSpecs
         await lab.Succeeds("partition heal");
 
         await lab.Succeeds("node kill n2");
-        await lab.Shows("cluster show --node n1", @"n2 .* unreachable\nn3 .* reachable");
+        await lab.Shows("cluster show --node n1", @"n2 .* unreachable .*\nn3 .* reachable");
         await lab.Succeeds("cluster down-unreachable --node n1");
         await lab.Shows("cluster show --node n1", "Count: 2");
         Assert.Matches(@"n1 +[1-9]", await lab.Succeeds("remote stats"));
