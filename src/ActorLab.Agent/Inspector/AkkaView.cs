@@ -166,10 +166,7 @@ internal sealed class AkkaView
     }
 }
 
-internal sealed class InjectedCrashException() : Exception(Text)
-{
-    public const string Text = "The command actor crash made this actor fail.";
-}
+internal sealed class InjectedCrashException() : Exception("The command actor crash made this actor fail.");
 
 internal sealed record DeadLetterLine(string Message, string To, long Count, long LastAt);
 

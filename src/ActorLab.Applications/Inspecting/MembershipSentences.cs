@@ -124,7 +124,7 @@ internal static class MembershipSentences
         }
 
         var waits = $"{name} waits for a seed node to let it in, and keeps asking {Listed(seeds)}.";
-        return sides.Count > 0 ? waits : $"{waits} Only the first seed node, {joining.Seeds[0]}, may form a new cluster.";
+        return sides.Count > 0 ? waits : $"{waits} Only the first seed node, {joining.Seeds[0]}, forms a new cluster by itself.";
     }
 
     private static string Until(ClusterSide side) => Until(side.Unreachable);

@@ -89,8 +89,9 @@ internal static class PlacementSentences
             _ when managers.Exists(found => found.Manager.Runs) => null,
             _ => OldestOf(side, role) switch
             {
-                null => $"It needs a member{WithRole(role)} that is Up.",
+                null => singleton.Homes.Length == 0 ? $"It needs a member{WithRole(role)} that is Up." : null,
                 { IsReachable: false } oldest => $"It can move only after {oldest.Node}, the oldest member{WithRole(role)}, is removed.",
+                var oldest when oldest.Status != "Up" || singleton.Homes.Length > 0 => null,
                 { Node: var oldest } when side.Nodes.Exists(node => node.Node == oldest && node.Uid == side.Member(oldest)!.Uid)
                     && !managers.Exists(found => found.Node == oldest) =>
                     $"It belongs on {oldest}, the oldest member{WithRole(role)}, which has no manager for it.",
@@ -112,7 +113,7 @@ internal static class PlacementSentences
         }
 
         var host = side.Nodes.Find(node => node.Uid == oldest.Uid);
-        return host is not null && !Array.Exists(host.Regions, other => other.Name == region.Name && !other.IsProxy)
+        return host is not null && oldest.Status == "Up" && !Array.Exists(host.Regions, own => own.Name == region.Name && !own.IsProxy)
             ? $"{text} The oldest member{WithRole(region.Role)}, {oldest.Node}, should run it, but does not host this region."
             : text;
     }

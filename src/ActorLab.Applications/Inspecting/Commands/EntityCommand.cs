@@ -10,7 +10,7 @@ internal sealed class EntityCommand(IInspectedCluster cluster)
     public Command Command => new("follow-entity", "Shows where one entity lives, and where it has started, recovered and stopped.")
     {
         Parameters = [ShardingPalette.Region, Parameter.Text("entity", "a name from show-entities", 200).Short('e')],
-        Example = "cluster-sharding follow-entity accounts 7",
+        Example = "cluster-sharding follow-entity accounts account-7",
         Handler = Follow,
     };
 
