@@ -38,8 +38,9 @@ public sealed class FrameTypeTests
         Assert.All(_records, record => Assert.Equal(typeof(Frame).Assembly, record.Assembly));
 
         // The inspector's records come with Akka's assemblies, in a later download.
-        _records.Add(typeof(AkkaFrame));
-        text += TypedefsFrom(_records.Count - 1);
+        Type[] ofAkka = [typeof(AkkaFrame), typeof(BrowserCluster.SettingsReport), typeof(BrowserCluster.RunReport)];
+        _records.AddRange(ofAkka);
+        text += TypedefsFrom(_records.Count - ofAkka.Length);
         Assert.Distinct(_records.Select(record => record.Name));
 
         text += " */\n\nexport {};\n";

@@ -14,6 +14,7 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         var requests = cluster.Users.Requests;
         Akka = cluster.Look();
         Faults = cluster.Faults;
+        Bands = BandsAfter(before?.Bands ?? [], cluster);
         Verdicts = cluster.Users.Verdicts(Time);
         Periods = requests.Periods;
         Operations = requests.Last;
@@ -35,6 +36,8 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     public AkkaFrame Akka { get; }
 
     public FaultPlan Faults { get; }
+
+    public FaultBand[] Bands { get; }
 
     public LiveVerdict[] Verdicts { get; }
 
@@ -61,6 +64,21 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     private long LastEvent { get; }
 
     public static string NameOf(long time) => FormattableString.Invariant($"{time / 1e6:0.0} s");
+
+    /// <summary>Ends the bands of faults that are over, and begins those of new ones.</summary>
+    private FaultBand[] BandsAfter(FaultBand[] earlier, LiveCluster cluster)
+    {
+        var present = cluster.Nodes.Where(node => node.IsDisturbed && !node.Process.IsDead)
+            .Select(node => node.IsStarved ? $"{node.Name} starved" : $"{node.Name} paused").ToList();
+        if (!Faults.Cuts.IsEmpty)
+        {
+            present.Add("partition");
+        }
+
+        var bands = earlier.Where(band => !(Time - band.To > OperationLog.WindowMicros))
+            .Select(band => band.To is null && !present.Remove(band.Text) ? band with { To = Time } : band).ToList();
+        return [.. bands, .. present.Select(text => new FaultBand(Time, null, text))];
+    }
 
     private Cached<EventFrame>[] MarksAfter(Cached<EventFrame>[] earlier)
     {

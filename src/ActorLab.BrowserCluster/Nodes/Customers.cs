@@ -14,6 +14,9 @@ internal sealed class Customers
     /// <summary>A node gives up sooner, unless it is paused or dead.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3.5);
 
+    /// <summary>Customers wait this long for all nodes. If they came at once, the first node would get all shards.</summary>
+    private static readonly TimeSpan OpensBy = TimeSpan.FromSeconds(15);
+
     private readonly EventLoop _loop;
     private readonly ClusterSetup _setup;
     private readonly AppWatch _watch;
@@ -46,7 +49,7 @@ internal sealed class Customers
         _loop.After(TimeSpan.FromSeconds(1.0 / _setup.Rate), _loop.Driver, Arrive);
         var node = Serving.ElementAtOrDefault((int)_dice.Below(Serving.Count));
         var errand = Draw();
-        _hasOpened |= node is not null;
+        _hasOpened |= Serving.Count >= _setup.Nodes || _loop.Now >= OpensBy;
         if (_hasOpened)
         {
             Send(node, errand);

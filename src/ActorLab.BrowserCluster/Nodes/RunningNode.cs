@@ -29,6 +29,8 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process)
     /// <summary>Why it could not start; null if it could.</summary>
     public string? Failure { get; private set; }
 
+    public bool IsStarved => _starvation is not null && !process.IsDead;
+
     public bool IsDisturbed => process.Held is not null || _starvation is not null;
 
     /// <summary>As in <see cref="Core.NodeFrame"/>.</summary>

@@ -7,7 +7,7 @@ namespace ActorLab.BrowserCluster;
 /// <summary>Makes the frames of a run: what a lab of an application would send, and also its branches.</summary>
 internal static class ClusterFrames
 {
-    private const string Summary = "A small bank on Akka.Cluster: sharded accounts, and a ticket machine that is a singleton.";
+    private const string Summary = "A small bank: its accounts are sharded, and its tickets a singleton.";
 
     public static AboutFrame About(ClusterRun run) => new(
         Summary, $"Akka.NET {typeof(Akka.Actor.ActorSystem).Assembly.GetName().Version!.ToString(3)}", HasRoles: false, Decides: false,
@@ -29,6 +29,7 @@ internal static class ClusterFrames
             [.. now.Faults.Cuts.Select(link => $"{link}")], [.. now.Faults.Links.Select(rule => new RuleFrame(rule.Id, $"{rule}"))])
         {
             IsApplication = true,
+            Bands = now.Bands,
             Scenarios = [scenario],
             Akka = now.Akka,
             Events = run.Branch[^1].Marks,

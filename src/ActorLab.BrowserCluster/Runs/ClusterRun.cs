@@ -41,7 +41,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
 
     public NodeSettings Settings { get; }
 
-    public ClusterCommands Commands => CommandsAt(Now);
+    public ClusterConsole Commands => CommandsAt(Now);
 
     public void Next()
     {
@@ -119,7 +119,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
 
     private static BadInput TooLong() => new("A page keeps at most 75 minutes of a run, over all branches: start it again.");
 
-    private ClusterCommands CommandsAt(ClusterMoment moment) => new(moment, () => Reach(moment));
+    private ClusterConsole CommandsAt(ClusterMoment moment) => new(moment, () => Reach(moment));
 
     private void Report(ClusterMoment moment) => _report($"The cluster is taking the steps of this run: {moment.Name} so far.");
 

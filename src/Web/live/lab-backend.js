@@ -18,6 +18,8 @@ export class LabBackend extends Backend {
   /** @type {Offers} */
   offers = { scenarios: [], mutants: [] };
   traffic = new Traffic();
+  /** Whether the Akka cluster under the algorithms is shown. */
+  showsAkka = false;
   #wanted = sessionStorage.getItem("scenario");
 
   /** @param {string} name Of the scenario to show whenever it runs. */
@@ -40,7 +42,7 @@ export class LabBackend extends Backend {
     };
     for (;;) {
       try {
-        await this.#read(lose);
+        if (await this.#read(lose)) continue;
         lose("The lab closed the connection.");
       } catch (error) {
         console.debug(error);
@@ -91,20 +93,24 @@ export class LabBackend extends Backend {
     return ask(`api/${route}?${new URLSearchParams({ scenario: this.scenario?.name ?? "", ...query })}`, undefined, signal);
   }
 
-  /** @param {(reason: string) => void} lose */
+  /** @param {(reason: string) => void} lose Resolves to true if the page wants other frames than it has asked for. */
   async #read(lose) {
     await signIn();
     this.offers = await (await ask("api/offers")).json();
     this.palettes = this.offers.onlyWatches ? [] : (await (await ask("api/pbm/definitions")).json()).palettes;
     const reading = new AbortController();
+    const { showsAkka } = this;
     let silence = 0;
     try {
-      for await (const lines of batchesOf(await ask("api/frames", undefined, reading.signal))) {
+      for await (const lines of batchesOf(await ask(showsAkka ? "api/frames?akka" : "api/frames", undefined, reading.signal))) {
         clearTimeout(silence);
         silence = setTimeout(lose, SILENCE_MS, "The lab is not answering. This is the last that it sent.");
         this.isConnected = true;
-        this.#show(JSON.parse(lines[lines.length - 1]));
+        const frame = JSON.parse(lines[lines.length - 1]);
+        this.#show(frame.isApplication || this.showsAkka ? frame : { ...frame, akka: undefined });
+        if (showsAkka !== this.showsAkka) return true;
       }
+      return false;
     } finally {
       clearTimeout(silence);
       reading.abort();

@@ -1,7 +1,7 @@
 // <lab-users> has the steady load, its charts, and the last operations.
 import { button, make, say, update } from "../base/dom.js";
 import { clock, number } from "../base/words.js";
-import { chartsOf } from "./charts.js";
+import { chartsOf } from "../run/charts.js";
 
 /** @type {Record<string, string[]>} */
 const OUTCOMES = { ok: ["good", "✓ answered"], failed: ["bad", "✗ refused"], unknown: ["warn", "? unknown"] };
@@ -40,7 +40,7 @@ export class LabUsers extends HTMLElement {
   #show(frame) {
     const { scenario, offers, isConnected } = this.#lab;
     const { name, operations = [], periods = [], load, suggestedRate, time } = scenario ?? {};
-    this.hidden = Boolean(frame.isApplication);
+    this.hidden = Boolean(frame.isApplication) && !suggestedRate;
     this.#form.hidden = Boolean(!suggestedRate || offers.onlyWatches);
     this.#form.inert = !isConnected;
     say(this.#toggle, load ? "Stop load" : "Start load");
@@ -48,8 +48,8 @@ export class LabUsers extends HTMLElement {
     this.#rateShownFor = `${name} ${load?.rate}`;
 
     const totals = COUNTS.map(kind => `${number(periods.reduce((sum, period) => sum + period.counts[kind], 0))} ${kind}`).join(", ");
-    say(this.#totals, `${periods.length > 0 ? `${totals} in the last 3 min. ` : ""}${load?.remark ?? ""}`);
-    this.#charts.hidden = Boolean(time) || periods.length === 0;
+    say(this.#totals, `${periods.length > 0 ? `${totals} in the last 3 min. ` : ""}${frame.isApplication ? "" : load?.remark ?? ""}`);
+    this.#charts.hidden = Boolean(time ?? frame.akka) || periods.length === 0;
     update(this.#charts, [name, clock(frame.now), this.clientWidth], () => chartsOf(frame, periods, this.clientWidth));
     update(this.#operations, operations, () => operations.map(({ at, node, command, outcome, answer, millis }) => {
       const [tone, word] = OUTCOMES[outcome];

@@ -21,6 +21,7 @@ const HELP = [
 function hintOf({ frame, scenario, offers, traffic }) {
   const timers = frame?.isProgram ? " Only messages wait: the programs' own timers cannot be slowed." : "";
   if (scenario?.time) return `Click a message to ${offers.onlyWatches ? "read" : "read, deliver, drop or duplicate"} it.${timers}`;
+  if (frame?.isApplication) return offers.onlyWatches ? "" : "Click a node or a shard. Drag a line between nodes to partition them.";
   const how = offers.onlyWatches ? "" : "Click an actor. Drag a line between nodes to partition them.";
   return `${how} ${scenario?.traits?.messages.length === 0 ? "Akka's own messages are not drawn." : traffic.sentence}${timers}`;
 }
@@ -34,9 +35,13 @@ function barOf(lab, view, lesson) {
   const actions = make("div", { class: "buttons" }, lesson.opener, forRoles,
     button("Faults", () => openFaults(lab), { "aria-keyshortcuts": "f" }),
     button("Commands", () => openCommands(lab), { "aria-keyshortcuts": "c" }));
+  const layer = button("Akka.Cluster", () => {
+    lab.showsAkka = !lab.showsAkka;
+    layer.ariaPressed = String(lab.showsAkka);
+  }, { "aria-pressed": "false", "title": "Show the members, gossip and heartbeats under the algorithm" });
   const watching = make("span", { class: "hint" }, "This link only watches.");
   const bar = make("div", { class: "bar", hidden: "" }, tabs,
-    make("div", { class: "buttons" }, watching, actions, view.state.opener, view.diagramOpener, helpButton(...HELP)));
+    make("div", { class: "buttons" }, watching, actions, layer, view.state.opener, view.diagramOpener, helpButton(...HELP)));
   lab.frames.add(({ scenarios, isApplication, isProgram }) => {
     const names = scenarios.map(scenario => scenario.name);
     update(tabs, names, () => names.map(name => button(name, () => lab.choose(name))));
@@ -44,6 +49,7 @@ function barOf(lab, view, lesson) {
     bar.hidden = false;
     bar.inert = !lab.isConnected;
     forRoles.hidden = Boolean(isApplication || isProgram);
+    layer.hidden = forRoles.hidden;
     actions.hidden = Boolean(lab.offers.onlyWatches);
     watching.hidden = !actions.hidden;
   });

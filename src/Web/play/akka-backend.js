@@ -1,8 +1,6 @@
 // The back end of Akka.Cluster in the browser. Its engine has a runtime of its own, and speaks the protocol of the algorithms' engine.
 import { EngineBackend } from "./engine-backend.js";
 
-/** @typedef {import("./types.js").Saved} Saved */
-
 /** To go on from an earlier moment, the cluster runs again from its start. The wait begins anew whenever it reports progress. */
 const SECONDS_OF_SILENCE = 60;
 
@@ -42,6 +40,6 @@ export class AkkaBackend extends EngineBackend {
 
   /** @param {number} at */
   nameOf(at) {
-    return `${(at / 1e6).toFixed(1)} s`;
+    return at ? `${(at / 1e6).toFixed(1)} s` : "";
   }
 }

@@ -75,7 +75,7 @@ export async function openAkkaComparison({ setup, branches = [], branch = 0 }, e
   const end = Math.max(...moves.map(timeOf), Math.max(0, ...commands.map(timeOf)) + SECONDS_AFTER_FAULTS * 1e6);
   const sides = [new Side("As it runs now", setup), new Side("As edited", edited)];
   const [leader, follower] = sides.map(side => side.backend);
-  const faults = commands.map(move => `${move.replace(/^\S+ /, "")} at ${leader.nameOf(timeOf(move))}`).join("; ");
+  const faults = commands.map(move => `${move.replace(/^\S+ /, "")} at ${leader.nameOf(timeOf(move)) || "the start"}`).join("; ");
   const results = make("div", { class: "stack" });
   const transport = new RunTransport(leader);
   const sheet = openSheet("The same faults under two settings",

@@ -15,6 +15,7 @@ import { linkField } from "./share.js";
 
 /** @typedef {import("./types.js").Saved} Saved */
 
+const HOW = "Click a node or a shard. Drag a line between nodes to partition them. The moving dots are heartbeats.";
 const HELP = [
   "Each box is a node with its own actor system. Click a node to stop, pause or starve it. Drag a line between nodes to partition them.",
   "Akka waits a lot. “Next event” hurries through a wait. Drag the slider back and do something else: that begins a branch.",
@@ -54,7 +55,7 @@ export class AkkaPlayer extends HTMLElement {
     this.#view.about.after(this.#question);
     this.#view.verdict.append(this.#ending);
     this.#view.console.head.append(promptOf(backend));
-    this.#view.centre.append(transport, branchesOf(backend, { canCompare: false }));
+    this.#view.centre.append(make("p", { class: "hint" }, HOW), transport, branchesOf(backend, { canCompare: false }));
     this.#view.extras.append(this.#settings);
     this.append(this.bar, this.#view, this.#progress);
     backend.onProgress = text => say(this.#progress, text);

@@ -41,6 +41,8 @@ const lanes = (...heights) => line(heights.map(y => `M4 ${y}H136`).join(""));
 
 /** @type {Record<string, () => unknown[]>} */
 const PICTURES = {
+  "akka": () => [box(24, 36, "Down", "red", 44), dashed("M56 4V68", "red"), line("M92 27L108 45"), box(88, 18, "Up ★", "green", 46),
+    box(112, 54, "Up", "green", 46)],
   "stateless-service": () => [arrow(4, 36, 34, 36), box(46, 36), dashed("M57 32L107 15"), crashed(118, 12),
     arrow(57, 36, 106, 36, "green"), node(118, 36, "", "green"), line("M57 40L107 57"), node(118, 60)],
   "acid": () => [dashed("M8 6H132V46H8Z", "green"), box(34, 26, "−5", "blue", 34), arrow(54, 26, 86, 26), box(106, 26, "+5", "blue", 34),

@@ -3,9 +3,15 @@ import { make, say } from "../base/dom.js";
 import { exampleOf } from "./example.js";
 import { filePicker } from "./files.js";
 import { pictureOf } from "./gallery-pictures.js";
-import { index } from "./site.js";
+import { AKKA, index } from "./site.js";
 
 /** @typedef {import("./types.js").Topic} Topic */
+
+/** @type {Topic} */
+const AKKA_TOPIC = {
+  name: AKKA, title: "Akka.Cluster", opens: AKKA, idea: "The real Akka.NET runs in this tab. Split it, and watch it decide.",
+  aliases: ["gossip", "failure detector", "phi", "split brain resolver", "singleton", "sharding", "hocon"],
+};
 
 /** @param {string} text Its case, accents and punctuation do not matter to a search. */
 const wordsOf = text => text.normalize("NFD").toLowerCase().replace(/[\p{M}'’]/gu, "").split(/[^\p{L}\p{N}]+/u).filter(Boolean);
@@ -112,7 +118,7 @@ const welcome = () => make("div", { class: "welcome" },
     make("p", { class: "lead" }, "Watch a distributed algorithm in slow motion. Then break it."),
     make("p", { class: "pitch" }, "Follow each message, crash a node, split the network, and go back in time. ",
       "The C# that runs here in your browser also runs on an Akka.NET cluster."),
-    make("p", { class: "begin" }, make("a", { href: "#raft" }, "Start with Raft"),
+    make("p", { class: "begin" }, make("a", { href: "#raft" }, "Start with Raft"), make("a", { href: `#${AKKA}` }, "Split an Akka cluster"),
       make("a", { href: `#lesson/${index.lessons.find(lesson => lesson.runnable === lesson.steps)?.name}` }, "Try a lesson"))),
   exampleOf("paxos"));
 
@@ -125,6 +131,7 @@ export function gallery() {
   ], "The page compiles it, and keeps your work.");
   const shelves = [
     ...index.chapters.map(({ title, topics }) => shelf("topics", title, topics.map(cardOf))),
+    shelf("topics", "Akka.NET itself", [cardOf(AKKA_TOPIC)]),
     shelf("topics", "Other algorithms", unlistedTopics().map(cardOf)),
     lessons, locks, shelf("entries", "Textbook models", modelRows(false), "The examples of other model checkers."), own,
   ];

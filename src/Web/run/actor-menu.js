@@ -68,8 +68,9 @@ function linkButton({ commands, frame }, from, to) {
  * @param {Backend} backend
  * @param {string} address Without a role, it means the node.
  * @param {Element} card
+ * @param {unknown[]} more It stands above the node's buttons.
  */
-export function openActorMenu(backend, address, card) {
+export function openActorMenu(backend, address, card, ...more) {
   const [name, role] = address.split("/");
   const nodes = backend.frame?.nodes ?? [];
   const node = nodes.find(known => known.name === name);
@@ -77,7 +78,7 @@ export function openActorMenu(backend, address, card) {
   const life = backend.isLive && node.life !== "down" ? "unreachable" : node.life;
   const hint = `${node.pid ? ` process ${node.pid}` : ` is ${life}`}${node.machine ? ` on ${node.machine}` : ""}`;
   openMenu(card, `${role} ${name}`.trim(), hint,
-    role && [detailsOf(backend, address, card), mailOf(backend, address)],
+    role && [detailsOf(backend, address, card), mailOf(backend, address)], more,
     nodeButtons(backend, node),
     backend.commands.find("partition", "one-way")
       && make("div", { class: "buttons" }, nodes.filter(other => other !== node).map(other => linkButton(backend, name, other.name))));

@@ -4,6 +4,7 @@ import { shorten } from "../base/words.js";
 import { ActorStage } from "../stage/stage.js";
 import { viewOf } from "../stage/view.js";
 import { openActorMenu } from "./actor-menu.js";
+import { AkkaCluster } from "./akka-cluster.js";
 import { openMessageMenu } from "./message-menu.js";
 
 /** @typedef {import("./backend.js").Backend} Backend */
@@ -13,7 +14,7 @@ export function stageOf(backend) {
   const stage = new ActorStage();
   backend.frames.add(frame => {
     const { scenario, motion } = backend;
-    if (motion) stage.show(viewOf(frame, scenario), motion, scenario?.traits?.messages ?? []);
+    if (motion && !frame.isApplication) stage.show(viewOf(frame, scenario), motion, scenario?.traits?.messages ?? []);
   });
   backend.ticks.add(clock => stage.setClock(clock));
   return stage;
@@ -25,6 +26,11 @@ export class RunCluster extends HTMLElement {
   #byNode = button("by node", () => this.#arrange(true));
   #grouping = make("div", { "class": "joined", "role": "group", "aria-label": "Arrangement" }, this.#byRole, this.#byNode);
   #kill = button("Kill the leader", () => this.#run("node", "kill", { nodes: this.#leader() }), { "aria-keyshortcuts": "k" });
+  #onOldest = [
+    button("Split off the oldest", () => this.#run("partition", "isolate", { nodes: this.#oldest() }), { class: "primary" }),
+    button("Kill the oldest", () => this.#run("node", "kill", { nodes: this.#oldest() }), { "aria-keyshortcuts": "k" }),
+  ];
+  #add = button("Add a node", () => this.#run("node", "add"));
   #revive = button("Start all", () => this.#startAll(), { "aria-keyshortcuts": "a" });
   #heal = button("Heal all links", () => this.#run("partition", "heal"), { "aria-keyshortcuts": "h" });
   #rules = make("div", { class: "buttons rules" });
@@ -36,7 +42,8 @@ export class RunCluster extends HTMLElement {
     super();
     this.#backend = backend;
     this.#stage = stageOf(backend);
-    this.append(make("div", { class: "head" }, this.#headline, this.#grouping, this.#kill, this.#revive, this.#heal), this.#stage, this.#rules);
+    const actions = [this.#kill, this.#onOldest, this.#add, this.#revive, this.#heal];
+    this.append(make("div", { class: "head" }, this.#headline, this.#grouping, actions), this.#stage, new AkkaCluster(backend), this.#rules);
     backend.frames.add(frame => this.#show(frame));
     onEvent(this, "message", (flight, pill) => openMessageMenu(backend, flight, pill));
     onEvent(this, "actor", (address, card) => openActorMenu(backend, address, card));
@@ -53,7 +60,10 @@ export class RunCluster extends HTMLElement {
     const { actors, cuts } = viewOf(frame, scenario);
     const leader = this.#leader();
     const who = leader ? `${leader} leads, ` : scenario?.hasLeaders ? "No leader, " : "";
-    say(this.#headline, `${who}${this.#backend.nodesThatAre("running").length} of ${frame.nodes.length} up`);
+    say(this.#headline, `${who}${this.#backend.nodesThatAre("running").length} of ${frame.nodes.length} ${frame.isApplication ? "running" : "up"}`);
+    this.#stage.hidden = Boolean(frame.isApplication);
+    this.#add.hidden = !frame.isApplication || !commands.find("node", "add");
+    for (const action of this.#onOldest) Object.assign(action, { hidden: this.#add.hidden, disabled: !this.#oldest() });
     this.#grouping.hidden = actors.every(actor => actor.isMain);
     this.#kill.hidden = !scenario?.hasLeaders || !commands.find("node", "kill");
     this.#kill.disabled = !leader;
@@ -78,6 +88,11 @@ export class RunCluster extends HTMLElement {
     const running = this.#backend.nodesThatAre("running");
     return this.#backend.scenario?.parts.filter(part => part.leads !== undefined && running.includes(part.node))
       .sort((one, other) => Number(other.leads) - Number(one.leads))[0]?.node;
+  }
+
+  /** @returns {string | undefined} The first running node that is the oldest member of its own cluster. */
+  #oldest() {
+    return this.#backend.frame?.akka?.nodes.find(({ name, snapshot }) => snapshot?.gossip.oldest === name)?.name;
   }
 
   #startAll() {

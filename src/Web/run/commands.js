@@ -51,6 +51,18 @@ export class Commands {
     return this.#start({ line: this.lineOf(palette, command, values), palette, command }, values, options);
   }
 
+  /** @type {(palette: string, command: string, values?: Values) => Promise<Output[]>} For a view: the console does not list it. */
+  async read(palette, command, values = {}) {
+    const call = { line: this.lineOf(palette, command, values), palette, command, arguments: values };
+    const outputs = [];
+    try {
+      for await (const output of this.#backend.execute(call)) outputs.push(output);
+    } catch (error) {
+      outputs.push({ error: messageOf(error) });
+    }
+    return outputs;
+  }
+
   /** @type {(line: string, options: Options) => Promise<boolean>} */
   type(line, options) {
     return this.#start({ line }, {}, options);

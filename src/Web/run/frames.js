@@ -64,6 +64,8 @@
  * @typedef {{from: string, number?: number}} SenderFrame
  * @typedef {{now: number, nodes: AkkaNode[], singletons: SingletonFrame[], explanation: AkkaSentence[], events: AkkaEvent[],
  *   log: AkkaLogLine[], entities: EntityStep[]}} AkkaFrame
+ * @typedef {{forLink?: string, used: Setting[], ignored: IgnoredSetting[]}} SettingsReport
+ * @typedef {{traceHash: string, requests: RequestTotals, events: AkkaEvent[]}} RunReport
  * @typedef {{name: string, life: string, isStale: boolean, snapshot?: NodeSnapshot}} AkkaNode
  * @typedef {{path: string, phase: "running" | "unknown" | "handingOver" | "takingOver" | "missing" | "duplicated", homes: string[],
  *   buffered: number, next?: string, missingSince?: number, lastGapMillis?: number}} SingletonFrame
@@ -74,6 +76,9 @@
  *   label: string, text: string, number: number, at: number, seenBy: string[], log?: AkkaLogLine}} AkkaEvent
  * @typedef {{at: number, node: string, level: string, text: string}} AkkaLogLine
  * @typedef {{at: number, node: string, region: string, shard: string, entity: string, kind: string, lastEvent?: number}} EntityStep
+ * @typedef {{node?: string, path: string, value: string, line: number, key: string}} Setting
+ * @typedef {{key: string, line: number, kind: "overridden" | "unknown" | "foreign", reason: string}} IgnoredSetting
+ * @typedef {{answered: number, lost: number, outageSeconds: number, summary?: string}} RequestTotals
  * @typedef {{node: string, uid: number, at: number, settings: SettingsView, gossip: GossipView, hasEnded: boolean, joining?: JoinView,
  *   gossipReceived?: number, heartbeats: HeartbeatView[], resolver?: ResolverView, refused: RefusedPeer[], singletons: ManagerView[],
  *   proxies: ProxyView[], regions: RegionView[], coordinators: CoordinatorView[], mailboxes: MailboxView[], restarts: number,

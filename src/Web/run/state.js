@@ -61,8 +61,8 @@ export class RunState extends HTMLElement {
 
   /** An algorithm that lays out its stage shows its idea there. The others need their figures or rows for that. */
   #needsPanel() {
-    const { scenario, isLive } = this.#backend;
-    if (!scenario || !(isLive || scenario.figures?.length)) return false;
+    const { frame, scenario, isLive } = this.#backend;
+    if (!scenario || frame?.isApplication || !(isLive || scenario.figures?.length)) return false;
     return this.#wantsFigures || !scenario.stage || (scenario.stage.layout === "Automatic" && isWide.matches);
   }
 
@@ -71,6 +71,7 @@ export class RunState extends HTMLElement {
     const isShown = this.#isWanted ?? this.#isNeeded;
     const figures = this.allFigures;
     this.hidden = !isShown || !frame || (figures.length === 0 && frame.nodes.length === 0);
+    this.opener.hidden = Boolean(frame?.isApplication);
     this.opener.ariaPressed = String(!this.hidden);
     this.#backend.wantFigures(isShown);
     if (this.hidden) return;

@@ -1,6 +1,7 @@
 // <run-view> shows one run of any back end: a column of words, the stage, and the panels that the reader opens.
 // A page adds what only its back end has to `side`, `centre` and `extras`.
 import { button, make, put, update } from "../base/dom.js";
+import { AkkaStory } from "./akka-story.js";
 import { RunCluster } from "./cluster.js";
 import { RunConsole } from "./console.js";
 import { openDiagram } from "./diagram-dialog.js";
@@ -27,7 +28,7 @@ export class RunView extends HTMLElement {
     this.cluster = new RunCluster(backend);
     this.state = new RunState(backend);
     this.diagramOpener = button("Diagram", () => openDiagram(backend), { "aria-keyshortcuts": "d" });
-    put(this.side, this.about, this.#remarks, this.verdict, this.offers, new RunSteps(backend), this.console);
+    put(this.side, this.about, this.#remarks, this.verdict, this.offers, new RunSteps(backend), new AkkaStory(backend), this.console);
     put(this.centre, this.cluster, this.#variables);
     put(this.extras, this.state);
     this.append(make("div", {}, this.side, this.centre, this.extras));

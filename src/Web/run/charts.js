@@ -23,7 +23,7 @@ const perSecond = ({ from, to }, count) => count * SECOND / (to - from);
  * @param {Period[]} periods
  * @param {number} width In pixels.
  */
-export function chartsOf({ now, bands }, periods, width) {
+export function chartsOf({ now, bands }, periods, width, { hasLatency = true } = {}) {
   const minutes = Math.min(3, Math.max(1, Math.ceil((now - (periods[0]?.from ?? now)) / MINUTE)));
   const xOf = (at = now) => Math.max(LEFT, width - (now - at) / (minutes * MINUTE) * (width - LEFT));
 
@@ -49,10 +49,11 @@ export function chartsOf({ now, bands }, periods, width) {
     ];
   }
 
-  return draw("svg", { width, "height": 2 * PLOT + 10, "role": "img", "aria-label": "Throughput and latency" },
-    plot(0, "per second: ― answered ┄ not answered", periods,
+  const height = hasLatency ? 2 * PLOT : PLOT;
+  return draw("svg", { width, "height": height + 10, "role": "img", "aria-label": hasLatency ? "Throughput and latency" : "Throughput" },
+    plot(0, `${hasLatency ? "" : "requests "}per second: ― answered ┄ not answered`, periods,
       period => perSecond(period, period.counts.answered), period => perSecond(period, period.counts.refused + period.counts.unknown)),
-    plot(PLOT, "latency in ms: ― mean ┄ max", periods.filter(period => period.counts.answered),
+    hasLatency && plot(PLOT, "latency in ms: ― mean ┄ max", periods.filter(period => period.counts.answered),
       ({ counts }) => counts.millis / counts.answered, ({ counts }) => counts.maxMillis),
-    draw("text", { x: LEFT, y: 2 * PLOT + 6 }, `${minutes} min ago`));
+    draw("text", { x: LEFT, y: height + 6 }, `${minutes} min ago`));
 }

@@ -7,7 +7,7 @@ using ActorLab.Playground;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>The console at one moment of a run. Its commands end at once, since no time passes while they run.</summary>
-internal sealed class ClusterCommands
+internal sealed class ClusterConsole
 {
     private readonly HashSet<Command> _acting = new(ReferenceEqualityComparer.Instance);
     private readonly Set<NodeId> _ids;
@@ -15,14 +15,20 @@ internal sealed class ClusterCommands
 
     /// <param name="now">What was seen.</param>
     /// <param name="reach">Brings the nodes to that moment, which can take a while.</param>
-    public ClusterCommands(ClusterMoment now, Func<LiveCluster> reach)
+    public ClusterConsole(ClusterMoment now, Func<LiveCluster> reach)
     {
         _ids = [.. now.Akka.Nodes.Select(node => new NodeId(node.Name))];
         _reach = reach;
         var verdict = FaultSyntax.Verdict with { Parameters = [FaultSyntax.Verdict.Parameters[0].Optional()], Example = "live verdict" };
+        var inspector = new InspectorPalettes(new InProcessCluster(() => now.Akka, node => reach()[node].View));
+        var actor = inspector.Actor;
+        _acting.Add(actor.Commands.Single(command => command.Name == "crash"));
         Palettes = new PaletteSet(
         [
-            new Palette("cluster", "The Akka cluster: its members, and who reaches whom.", [.. NodeCommands.OnMembers.Select(Acts)]),
+            InspectorPalettes.With(inspector.Cluster, NodeCommands.OnMembers.Select(Acts)),
+            inspector.Sharding,
+            actor,
+            inspector.Remote,
             new Palette("node", FaultSyntax.NodeSummary,
             [
                 .. NodeCommands.OnProcesses.Select(Acts),

@@ -1,0 +1,86 @@
+// The upper half of a node's card: the members as it sees them, its failure detector, its gossip and its resolver.
+import { make } from "../base/dom.js";
+import { seconds, toneOf } from "./words.js";
+
+/** @typedef {import("../run/frames.js").NodeSnapshot} Snapshot */
+
+/** Where the threshold stands on the bar of phi. */
+const THRESHOLD_AT = 2 / 3;
+const MAX_PHI = 99;
+/** @type {Record<string, string>} */
+const DECISIONS = {
+  DownUnreachable: "this side stays",
+  DownReachable: "this side gives way",
+  DownAll: "all nodes are downed",
+  DownIndirectlyConnected: "partly connected nodes are downed",
+};
+
+/** @type {(share: number, kind: string) => HTMLElement} */
+export function meter(share, kind) {
+  const bar = make("span", { class: `meter ${kind}` });
+  bar.style.setProperty("--share", String(Math.max(0, Math.min(1, share))));
+  return bar;
+}
+
+/** @type {(snapshot: Snapshot, member: Snapshot["gossip"]["members"][number]) => HTMLElement} */
+function memberRow({ uid, gossip, heartbeats, settings }, member) {
+  const { node, status, isReachable } = member;
+  const beat = heartbeats.find(({ peer }) => peer === node);
+  const observers = gossip.suspicions.filter(({ subject }) => subject === node).map(({ observer }) => observer);
+  const isLate = beat && beat.silentMillis > 1.5 * settings.heartbeatMillis;
+  const remark = [!isReachable && `unreachable for ${observers.join(", ")}`, isLate && isReachable && `no heartbeat for ${seconds(beat.silentMillis)}`]
+    .filter(Boolean).join("; ");
+  const classes = `member ${isReachable ? "" : "unreachable"} ${status === "Up" ? "up" : ""}`;
+  return make("div", { class: classes, title: remark },
+    make("b", {}, node), make("span", { class: `status ${toneOf(status)}` }, status),
+    make("span", { class: "seen" }, gossip.seenBy.includes(node) ? "✓" : "–"),
+    beat
+      ? [meter(THRESHOLD_AT * beat.phi / settings.threshold, `phi ${beat.phi >= settings.threshold ? "bad" : "warn"}`),
+        make("span", { class: "number" }, beat.phi >= MAX_PHI ? `>${MAX_PHI}` : beat.phi.toFixed(1))]
+      : make("span", { class: "unwatched dim" }, member.uid === uid ? "itself" : ""),
+    remark && make("span", { class: `remark ${isReachable ? "warn" : "bad"}` }, remark));
+}
+
+/** @param {Snapshot} snapshot */
+function gossipLine({ gossip: { hasConverged, blockers, version } }) {
+  if (hasConverged === undefined) return undefined;
+  const lost = blockers.filter(blocker => blocker.isUnreachable);
+  const names = (lost.length > 0 ? lost : blockers).map(blocker => blocker.node).join(", ");
+  const waiting = lost.length > 0 ? make("b", { class: "bad" }, `○ gossip is blocked by ${names}`) : `○ gossip waits for ${names}`;
+  return make("p", { class: hasConverged ? "good" : "warn", title: `Version ${version}` }, hasConverged ? "● gossip has converged" : waiting);
+}
+
+/** @param {Snapshot} snapshot Only the resolver of each side's leader acts. */
+function resolverBox({ resolver }) {
+  if (!resolver?.isResponsible || resolver.decidesInMillis === undefined) return undefined;
+  const { strategy, decidesInMillis, stableAfterMillis, wouldDecide, downsAllInMillis = Infinity } = resolver;
+  return make("div", { class: "resolver" },
+    make("p", {}, `${strategy} decides in `, make("b", {}, seconds(decidesInMillis))), meter(decidesInMillis / stableAfterMillis, "warn"),
+    wouldDecide && make("p", {}, "as it stands, ", make("b", {}, DECISIONS[wouldDecide] ?? wouldDecide)),
+    downsAllInMillis < decidesInMillis && make("b", {}, `but it is unstable, and downs all in ${seconds(downsAllInMillis)}`));
+}
+
+/** @param {import("../run/frames.js").JoinView} joining */
+function joiningLines({ seeds, isAskingSeeds, foundsInMillis }) {
+  const waits = seeds.length > 0 ? "It waits for a welcome." : "It has no seed nodes to ask.";
+  return [
+    make("p", {}, isAskingSeeds ? `It asks the seed nodes ${seeds.join(", ")} whether they are in a cluster.` : waits),
+    foundsInMillis !== undefined && make("p", {}, `If none is, it forms its own in ${seconds(foundsInMillis)}.`),
+  ];
+}
+
+/** @param {Snapshot} snapshot */
+export function membershipOf(snapshot) {
+  const { gossip, joining, settings, refused } = snapshot;
+  const quarantined = refused.filter(peer => peer.quarantinedUid !== undefined).map(({ peer }) => peer);
+  if (gossip.members.length === 0) return joining && joiningLines(joining);
+  return [
+    make("div", { class: "members" },
+      make("div", { class: "member heading dim" }, make("span", {}, "its view"),
+        make("span", { title: "Whether that member is known to have seen the newest gossip" }, "seen"),
+        make("span", { title: "How suspicious the silence since its last heartbeat is" }, `phi, limit ${settings.threshold}`)),
+      gossip.members.map(member => memberRow(snapshot, member))),
+    gossipLine(snapshot), resolverBox(snapshot),
+    quarantined.length > 0 && make("p", { class: "dim" }, `has quarantined a process of ${quarantined.join(", ")}`),
+  ];
+}

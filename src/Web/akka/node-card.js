@@ -1,0 +1,68 @@
+// One node of an Akka cluster. All on its card is what that node believes. A click on its name raises the event "member".
+import { button, make, say, update } from "../base/dom.js";
+import { counted, shorten } from "../base/words.js";
+import { membershipOf } from "./membership.js";
+import { RegionBox, singletonsOf } from "./residents.js";
+import { selfIn, toneOf } from "./words.js";
+
+/** @typedef {import("../run/frames.js").AkkaNode} AkkaNode */
+
+/** @param {AkkaNode} node */
+function standingOf({ life, snapshot }) {
+  if (life === "down") return { text: "not running", tone: "dim" };
+  if (life !== "running" || !snapshot) return { text: life, tone: "warn" };
+  const status = selfIn(snapshot)?.status ?? (snapshot.hasEnded ? "shutting down" : "not a member");
+  return { text: status, tone: toneOf(status) };
+}
+
+/** @param {import("../run/frames.js").NodeSnapshot} snapshot */
+const actorsOf = ({ restarts, deadLetters, mailboxes: [fullest] }) => [
+  restarts && counted(restarts, "restart"), deadLetters && counted(deadLetters, "dead letter"),
+  fullest?.queued > 1 && `${fullest.queued} wait for ${shorten(fullest.path.replace(/.*\//, ""), 24)}`,
+].filter(Boolean).join(" · ");
+
+export class NodeCard {
+  #head = button("", () => {}, { class: "name" });
+  #membership = make("div", { class: "part membership" });
+  #singletons = make("div", { class: "part singletons" });
+  #regions = make("div", { class: "part" });
+  #actors = make("p", { class: "dim actors" });
+  /** @type {Map<string, RegionBox>} */
+  #boxes = new Map();
+
+  /** @param {string} name */
+  constructor(name) {
+    const residents = make("div", { class: "residents" }, this.#singletons, this.#regions, this.#actors);
+    this.element = make("div", { "data-node": name }, this.#head, this.#membership, residents);
+    this.element.addEventListener("click", ({ target }) => {
+      if (/** @type {Element} */ (target).closest(".shard")) return;
+      this.#head.dispatchEvent(new CustomEvent("member", { bubbles: true, detail: name }));
+    });
+  }
+
+  /**
+   * @param {AkkaNode} node
+   * @param {import("../run/frames.js").CoordinatorView[]} coordinators
+   * @param {import("./residents.js").Followed} [followed]
+   */
+  show(node, coordinators, followed) {
+    const { name, life, isStale, snapshot } = node;
+    const { text, tone } = standingOf(node);
+    const badges = [snapshot?.gossip.leader === name && "leader", snapshot?.gossip.oldest === name && "oldest"].filter(Boolean);
+    const member = selfIn(snapshot) && snapshot;
+    const regions = member?.regions ?? [];
+    this.element.className = `node ${life} ${isStale ? "stale" : ""}`;
+    update(this.#head, [text, badges], () => [make("b", {}, name), " ", make("span", { class: tone }, text), " ",
+      badges.map(badge => make("span", { class: `badge ${badge}` }, badge))]);
+    update(this.#membership, [snapshot?.at, snapshot?.gossip, snapshot?.heartbeats], () => snapshot && membershipOf(snapshot));
+    update(this.#singletons, [member?.singletons, member?.proxies], () => member && singletonsOf(member));
+    say(this.#actors, snapshot && actorsOf(snapshot));
+    this.#boxes = new Map(regions.map(region => {
+      const key = `${region.name} ${region.isProxy}`;
+      const box = this.#boxes.get(key) ?? new RegionBox();
+      box.show(region, coordinators.filter(known => known.region === region.name).flatMap(known => known.moving), followed);
+      return [key, box];
+    }));
+    update(this.#regions, [...this.#boxes.keys()], () => [...this.#boxes.values()].map(box => box.element));
+  }
+}

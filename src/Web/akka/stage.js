@@ -1,0 +1,98 @@
+// <akka-stage> draws an Akka cluster: a card for each node, and the sides of a partition apart. It raises "member", "shard" and "sever".
+import { calm, draw, make, update } from "../base/dom.js";
+import { counted } from "../base/words.js";
+import { addKnife } from "../stage/knife.js";
+import { Heartbeats } from "./heartbeats.js";
+import { NodeCard } from "./node-card.js";
+import { seconds, singletonName } from "./words.js";
+
+/** @typedef {import("../run/frames.js").AkkaFrame} AkkaFrame */
+
+/** In pixels: what a card needs to list its members as a table. */
+const ROOMY_CARD = 235;
+const MOVE_MS = 900;
+
+/** @type {(singleton: import("../run/frames.js").SingletonFrame, now: number) => unknown} */
+function singletonNote({ path, phase, homes, buffered, missingSince, lastGapMillis }, now) {
+  const name = make("b", {}, singletonName(path));
+  if (phase === "duplicated") return make("p", { class: "bad" }, name, ` runs on ${homes.join(" and ")} at once`);
+  if (missingSince !== undefined) {
+    return make("p", { class: "bad" }, name, ` has run nowhere for ${seconds((now - missingSince) / 1000)}`,
+      buffered > 0 && `, with ${counted(buffered, "message")} buffered`);
+  }
+  return phase === "running" && lastGapMillis !== undefined
+    && make("p", { class: "dim" }, name, ` started on ${homes[0]} after ${(lastGapMillis / 1000).toFixed(1)} s without one`);
+}
+
+export class AkkaStage extends HTMLElement {
+  /** @type {import("./residents.js").Followed | undefined} */
+  followed;
+  /** Whether each node is one row, even if there is room for cards. */
+  isCompact = false;
+  #cast = make("div", { class: "cast" });
+  #notes = make("div", { class: "notes" });
+  #scene = make("div", { class: "scene" }, this.#cast, this.#notes);
+  #heartbeats = new Heartbeats();
+  /** @type {Map<string, NodeCard>} */
+  #cards = new Map();
+  /** @type {Map<string, {node: string, x: number, y: number}[]>} Where each shard and singleton was last seen. */
+  #homes = new Map();
+  /** @type {{akka: AkkaFrame, sides: string[][]} | undefined} */
+  #shown;
+
+  constructor() {
+    super();
+    this.#scene.append(draw("svg", { "aria-hidden": "true" }, this.#heartbeats.element, addKnife(this.#scene, () => this.#places())));
+    this.append(this.#scene);
+  }
+
+  /** @type {(akka: AkkaFrame, sides: string[][]) => void} */
+  show(akka, sides) {
+    this.#shown = { akka, sides };
+    this.redraw();
+  }
+
+  redraw() {
+    if (!this.#shown) return;
+    const { akka: { nodes, singletons, now }, sides } = this.#shown;
+    const coordinators = nodes.flatMap(node => node.snapshot?.coordinators ?? []);
+    const width = this.offsetWidth;
+    this.#cards = new Map(nodes.map(({ name }) => [name, this.#cards.get(name) ?? new NodeCard(name)]));
+    for (const node of nodes) this.#cards.get(node.name)?.show(node, coordinators, this.followed);
+    this.#cast.classList.toggle("crowded", this.isCompact || nodes.length * ROOMY_CARD > width);
+    update(this.#cast, [sides, nodes.length], () => sides.map((names, place) => {
+      const side = make("div", { "class": "side", "data-nodes": names.join() }, names.map(name => this.#cards.get(name)?.element));
+      side.style.setProperty("--nodes", String(names.length));
+      return [place > 0 && make("div", { class: "divide" }, make("span", {}, "partition")), side];
+    }));
+    update(this.#notes, [singletons, now], () => singletons.map(singleton => singletonNote(singleton, now)));
+    this.#heartbeats.show(nodes, width ? this.#places() : [], width);
+    this.#showMoves();
+  }
+
+  #places() {
+    const origin = this.#scene.getBoundingClientRect();
+    return [...this.#cards].map(([node, card]) => {
+      const { x, y, width, height } = card.element.getBoundingClientRect();
+      return { node, x: x - origin.x + width / 2, y: y - origin.y + height / 2, top: y - origin.y };
+    });
+  }
+
+  /** What has left one node and appears on another glides there. A second instance only appears. */
+  #showMoves() {
+    const residents = [...this.#cards].flatMap(([node, card]) => [...card.element.querySelectorAll("[data-resident]")].map(element => {
+      const { x, y } = element.getBoundingClientRect();
+      return { node, x, y, element, name: element.getAttribute("data-resident") ?? "" };
+    }));
+    for (const { node, x, y, element, name } of residents) {
+      const before = this.#homes.get(name) ?? [];
+      const homes = residents.filter(other => other.name === name);
+      this.#homes.set(name, homes);
+      if (homes.length > 1 || before.length !== 1 || before[0].node === node) continue;
+      if (!calm.matches) element.animate({ translate: [`${before[0].x - x}px ${before[0].y - y}px`, "0 0"] }, { duration: MOVE_MS, easing: "ease" });
+      element.animate({ boxShadow: ["0 0 0 3px var(--gold)", "0 0 0 3px var(--gold)", "none"] }, 4 * MOVE_MS);
+    }
+  }
+}
+
+customElements.define("akka-stage", AkkaStage);

@@ -1,0 +1,46 @@
+// <akka-story> says what an Akka cluster is waiting for, and what has happened, each event with the line that Akka logged.
+import { button, make, update } from "../base/dom.js";
+import { shorten } from "../base/words.js";
+
+/** @typedef {import("./frames.js").AkkaLogLine} LogLine */
+
+/** @param {LogLine} line Beside an event it has no room for its node's address, or for long lists of members. */
+const gistOf = ({ text }) => shorten(text.replace(/^Cluster Node \S+ - | \[Member\(.*/g, ""), 150);
+
+export class AkkaStory extends HTMLElement {
+  #waits = make("div", { "class": "waits scroll", "tabindex": 0, "role": "group", "aria-label": "What the cluster is waiting for" });
+  #toggle = button("Akka's log", () => this.#switchList(), { "aria-pressed": "false" });
+  #list = make("ol", { "class": "scroll", "tabindex": 0, "data-empty": "Nothing yet." });
+  #showsLog = false;
+  #backend;
+
+  /** @param {import("./backend.js").Backend} backend */
+  constructor(backend) {
+    super();
+    this.#backend = backend;
+    this.hidden = true;
+    this.append(this.#waits, make("div", { class: "head" }, make("h2", {}, "What happened"), this.#toggle), this.#list);
+    backend.frames.add(() => this.#show());
+  }
+
+  #switchList() {
+    this.#showsLog = !this.#showsLog;
+    this.#toggle.ariaPressed = String(this.#showsLog);
+    this.#show();
+  }
+
+  #show() {
+    const akka = this.#backend.frame?.akka;
+    this.hidden = !akka;
+    if (!akka) return;
+    const { explanation, events, log } = akka;
+    /** @type {{at: number, text?: string, kind?: string, log?: LogLine}[]} */
+    const entries = this.#showsLog ? log.map(line => ({ at: line.at, log: line })) : events;
+    update(this.#waits, explanation, () => explanation.map(({ text }) => make("p", {}, text)));
+    update(this.#list, entries, () => entries.map(({ at, text, kind, log: line }) => make("li", { class: kind },
+      make("span", { class: "dim" }, this.#backend.nameOf(at)), " ", make("span", {}, text),
+      line && make("code", { class: `level-${line.level}`, title: line.text }, `${line.node}: ${text ? gistOf(line) : line.text}`))));
+  }
+}
+
+customElements.define("akka-story", AkkaStory);
