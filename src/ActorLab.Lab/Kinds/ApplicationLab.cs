@@ -9,6 +9,7 @@ internal sealed class ApplicationLab : AkkaLab
 {
     private readonly AppNodes _app;
     private readonly LiveApp _users;
+    private bool _hasTriedSetUp;
 
     public ApplicationLab(LabParts parts, AppNodes app)
         : this(parts, app, new LiveApp(app, parts.Supervisor, parts.Survey, parts.Nodes, parts.Faults))
@@ -39,7 +40,7 @@ internal sealed class ApplicationLab : AkkaLab
         .. FaultPalettes(ProbeFootnote, linkSummary: "Delay or drop the packets between nodes, Akka's heartbeats included."),
         new JournalPalette(Parts.Supervisor, Parts.Survey, Parts.Faults).Palette,
         new LogPalette(Parts.Logs).Palette,
-        new AppLivePalette(_users, Live).Palette,
+        new AppLivePalette(_users, SetUp, Live).Palette,
         .. ActorSystemPalettes(),
     ];
 
@@ -74,10 +75,33 @@ internal sealed class ApplicationLab : AkkaLab
         base.RequirePossible(rule);
     }
 
+    private AppRunNodes RunNodes() =>
+        new(Parts.Supervisor, Parts.Survey, Parts.Nodes, Parts.Faults, Parts.Log, _app, spares: []) { MinSize = 1 };
+
+    /// <summary>Runs the description's set-up before the first load. On old data it may rightly fail, so it is tried only once.</summary>
+    private async Task SetUp(CancellationToken stopped)
+    {
+        if (_hasTriedSetUp || _app.Application.Demands.SetUps.Length == 0)
+        {
+            return;
+        }
+
+        var node = new AppWorkload(_app.Application).Clients[0].Node;
+        Parts.Survey.RequireRunning(node.Name);
+        _hasTriedSetUp = true;
+        using var nodes = RunNodes();
+        await new ScenarioPlayer(nodes, _app.Application.Demands).SetUp(node, stopped).ConfigureAwait(false);
+    }
+
     private async Task StartLoad(ILaunchView view, CancellationToken stopped)
     {
         await RegionWait.UntilRegistered(Parts.Nodes, Parts.Survey.Running, progress: _ => { }, warn: _ => { }, stopped)
             .ConfigureAwait(false);
+
+        // A cold journal takes seconds, and requests would be lost before any fault.
+        var started = Parts.Supervisor.Nodes.TakeWhile(node => node.Life == NodeLife.Running).Count();
+        using var nodes = RunNodes();
+        await AppWorkload.WarmUp(_app.Application.WithFirstNodes(started), nodes, stopped).ConfigureAwait(false);
         Live.Loads.Set(_users.Plan, LiveApp.UsualRate);
         view.Line($"Customers send {LiveApp.UsualRate} requests a second: live verdict judges them, and live load akka 0 stops them.");
     }

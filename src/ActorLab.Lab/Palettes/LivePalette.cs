@@ -51,16 +51,22 @@ internal abstract class LivePalette(LiveLab live)
         },
     };
 
-    protected static Command Load(string example, Action<string, int> setRate) => new("load", LoadSummary)
+    protected static Command Load(string example, Action<string, int> setRate) => Load(example, (scenario, rate, _) =>
+    {
+        setRate(scenario, rate);
+        return Task.CompletedTask;
+    });
+
+    protected static Command Load(string example, Func<string, int, CancellationToken, Task> setRate) => new("load", LoadSummary)
     {
         Parameters = [Scenario, Parameter.Integer("rate", "commands a second; 0 stops the load").Between(0, SteadyLoads.MaxRate)],
         Example = $"live load {example} 10",
-        Handler = Handlers.AtOnce(c =>
+        Handler = async (c, stopped) =>
         {
             var rate = (int)c.Integer("rate");
-            setRate(c.Text("scenario"), rate);
+            await setRate(c.Text("scenario"), rate, stopped).ConfigureAwait(false);
             c.Line(rate == 0 ? "the load is off" : $"{Counted.Of(rate, "command")} a second");
-        }),
+        },
     };
 
     protected static void Show(CommandContext c, IReadOnlyList<LiveVerdict> verdicts) => VerdictTable.Show(c, verdicts, LivePicture.TimeOf);

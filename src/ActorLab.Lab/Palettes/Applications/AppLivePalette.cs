@@ -5,13 +5,13 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary><c>live</c> for an application, which is judged by what its agents report and what its steady load is answered.</summary>
-internal sealed class AppLivePalette(LiveApp app, LiveLab live) : LivePalette(live)
+internal sealed class AppLivePalette(LiveApp app, Func<CancellationToken, Task> setUp, LiveLab live) : LivePalette(live)
 {
     public Palette Palette => new("live", "The live page: its link, its verdict, and a steady load.",
     [
         Link,
         Close,
-        Load(app.Plan.Name, SetRate),
+        Load(app.Plan.Name, SetRate) with { TimeLimit = TimeSpan.FromMinutes(2) },
         Plan,
         Actor,
         new Command("verdict", "Judges the application so far: one instance, no lost write, one cluster. Fails if broken or undecided.")
@@ -30,12 +30,17 @@ internal sealed class AppLivePalette(LiveApp app, LiveLab live) : LivePalette(li
         }
     }
 
-    private void SetRate(string name, int rate)
+    private async Task SetRate(string name, int rate, CancellationToken stopped)
     {
         RequireRunning(name);
         if (!app.CanLoad)
         {
             throw new CommandFailed($"A load needs a description with operations, and {name} has none: lab describe writes one.");
+        }
+
+        if (rate > 0)
+        {
+            await setUp(stopped).ConfigureAwait(false);
         }
 
         Live.Loads.Set(app.Plan, rate);

@@ -109,6 +109,31 @@ public sealed class SupervisorTests : IDisposable
         Assert.Equal("n1 is down: node start n1 starts it.", (await Assert.ThrowsAsync<CommandFailed>(() => supervisor.Kill("n1"))).Message);
     }
 
+    [LinuxFact]
+    public async Task Starvation_ends_with_a_resume_a_pause_or_the_process()
+    {
+        await using var supervisor = Over("sleep", "60");
+        await supervisor.Start("n1");
+        await supervisor.Starve("n1", 0.05);
+        Assert.True(SpinWait.SpinUntil(Stands, Limit));
+        Assert.True(supervisor["n1"] is { Life: NodeLife.Running, StarvedSince: not null });
+        await supervisor.Resume("n1");
+        Assert.False(Stands());
+
+        await supervisor.Starve("n1", 0.05);
+        await supervisor.Pause("n1");
+        Assert.True(supervisor["n1"] is { Life: NodeLife.Paused, StarvedSince: null });
+        await Assert.ThrowsAsync<CommandFailed>(() => supervisor.Starve("n1", 0.05));
+
+        await supervisor.Resume("n1");
+        await supervisor.Starve("n1", 0.05);
+        Assert.True(await supervisor.Stop("n1"), "SIGTERM reaches it");
+        await supervisor.Start("n1");
+        Assert.Null(supervisor["n1"].StarvedSince);
+
+        bool Stands() => File.ReadAllText($"/proc/{supervisor["n1"].Pid}/stat").Contains(") T ", StringComparison.Ordinal);
+    }
+
     private Supervisor Over(string program, params string[] arguments) => new(
         ["n1"],
         (_, _) => new ProcessStartInfo(program, arguments)

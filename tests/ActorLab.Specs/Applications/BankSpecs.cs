@@ -1,0 +1,53 @@
+using ActorLab.Specs.Processes;
+
+namespace ActorLab.Specs.Applications;
+
+/// <summary><c>lab up --run akka</c>, at Akka's default timings.</summary>
+public sealed class BankSpecs
+{
+    private const string AllHold = "(?s)One Instance +holds.*No Lost Writes +holds.*Whole Cluster +holds";
+
+    [Fact]
+    [Trait("Tier", "CI")]
+    public async Task It_serves_a_judged_load_with_nothing_to_build()
+    {
+        await using var lab = await LabProcess.Start("--run", "akka", "--nodes", "1");
+        await lab.Shows("live verdict", AllHold);
+        Assert.Equal(2, (await lab.Pbm("live load raft 5")).Exit);
+        Assert.Equal(2, (await lab.Pbm("node starve n1 --share 0")).Exit);
+        Assert.Equal(2, (await lab.Pbm("cluster down -a nowhere")).Exit);
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task An_added_node_takes_over_and_is_still_there_in_the_next_lab()
+    {
+        await using var lab = await LabProcess.Start("--run", "akka", "--nodes", "2");
+        await lab.Succeeds("node add");
+        await lab.Shows("live verdict", $"{AllHold}.*n1, n2, n3");
+        Assert.Contains("goes to n1", await lab.Succeeds("cluster leave"), StringComparison.Ordinal);
+        await lab.Shows("live verdict", AllHold);
+
+        await lab.Succeeds("node starve n3");
+        await lab.Shows("cluster show --node n2", "n3 .* unreachable");
+        Assert.Equal(0, await lab.End());
+        await lab.UntilNoNodeIsLeft();
+
+        await using var next = await LabProcess.StartOn(lab.Folder, "--run", "akka", "--nodes", "2");
+        await next.Shows("live verdict", $"{AllHold}.*n1, n2, n3");
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task Auto_down_leaves_two_clusters_and_two_singletons()
+    {
+        await using var lab = await LabProcess.Start(
+            "--run", "akka", "--settings", "akka.cluster.downing-provider-class=\"\"",
+            "--settings", "akka.cluster.auto-down-unreachable-after=5s");
+        await lab.Succeeds("partition isolate n1");
+        await lab.Shows("live verdict", "One Instance +broken");
+        await lab.Shows("cluster show --node n1", "Count: 1");
+        await lab.Succeeds("partition heal");
+        await lab.Shows("live verdict", "Whole Cluster +broken");
+    }
+}

@@ -1,0 +1,140 @@
+using ActorLab.Applications;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.Tests.Applications;
+
+public sealed class AppWatchTests
+{
+    private const long Second = 1_000_000;
+
+    private static readonly SeenCluster[] Whole = [Sees("n1", "n1", "n2"), Sees("n2", "n1", "n2")];
+    private static readonly SeenCluster[] Split = [Sees("n1", "n1"), Sees("n2", "n2")];
+
+    private AppWatch _watch = new(new NodeJudges(), startsEmpty: true);
+    private long _now;
+
+    private LiveVerdict Writes => _watch.Verdicts(_now)[1];
+
+    private LiveVerdict OneCluster => _watch.Verdicts(_now)[2];
+
+    [Fact]
+    public void Nothing_holds_without_evidence()
+    {
+        Read(0L);
+        Add(5);
+        Assert.DoesNotContain(_watch.Verdicts(_now), verdict => verdict.Verdict == RunVerdict.Holds);
+    }
+
+    [Theory]
+    [InlineData(4, false)]
+    [InlineData(5, true)]
+    [InlineData(8, true)]
+    [InlineData(9, false)]
+    public void A_counter_has_its_acknowledged_adds_and_may_have_the_others(long value, bool holds)
+    {
+        Look(Whole);
+        Add(5);
+        Add(3, Outcome.Unknown);
+        Read(value);
+        Assert.Equal(holds ? RunVerdict.Holds : RunVerdict.Broken, Writes.Verdict);
+    }
+
+    [Fact]
+    public void A_read_may_miss_an_add_that_overlaps_it()
+    {
+        Look(Whole);
+        Add(5);
+        var read = _watch.Begin(new("n1", "read") { Key = "a" }, ++_now);
+        Add(3);
+        _watch.End(read, ++_now, Outcome.Ok, "5", 5L);
+        Assert.Equal(RunVerdict.Holds, Writes.Verdict);
+    }
+
+    [Fact]
+    public void A_stale_read_from_a_node_that_slept_through_its_downing_is_only_a_doubt()
+    {
+        Add(5);
+        Look([Sees("n1", "n1", "n2"), Sees("n2", "n2")]);
+        Read(0L);
+        Assert.Equal(RunVerdict.Undecided, Writes.Verdict);
+        Read(5L);
+        Assert.Equal(RunVerdict.Holds, Writes.Verdict);
+    }
+
+    [Fact]
+    public void Old_data_is_no_error_and_hides_no_later_loss()
+    {
+        _watch = new(new NodeJudges(), startsEmpty: false);
+        Look(Whole);
+        Add(5);
+        Read(105L);
+        Assert.Equal(RunVerdict.Holds, Writes.Verdict);
+        Add(3);
+        Read(105L);
+        Read(108L);
+        Assert.Equal(RunVerdict.Broken, Writes.Verdict);
+    }
+
+    [Fact]
+    public void An_element_is_lost_once_the_replicas_have_had_their_time()
+    {
+        _watch = new(new NodeJudges(), startsEmpty: false, TimeSpan.FromSeconds(40));
+        Look(Whole);
+        Add(7, isOfSet: true);
+        Read(new long[] { 1, 7 });
+        Assert.Equal(RunVerdict.Holds, Writes.Verdict);
+        Read(new long[] { 1 });
+        Assert.True(_watch.IsInDoubt("a"));
+        Look(Whole, afterSeconds: 40);
+        Read(new long[] { 1 });
+        Assert.Equal(RunVerdict.Broken, Writes.Verdict);
+        Assert.Contains("element 7 is lost", Writes.Sentence, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Only_two_clusters_that_outlast_the_faults_are_broken()
+    {
+        Look(Whole);
+        Assert.Equal(RunVerdict.Holds, OneCluster.Verdict);
+        Look(Split, hasFaults: true);
+        Look(Split, afterSeconds: 100);
+        Assert.Equal(RunVerdict.Undecided, OneCluster.Verdict);
+        Look(Split, afterSeconds: 20);
+        Look(Whole);
+        Assert.Equal(RunVerdict.Broken, OneCluster.Verdict);
+    }
+
+    [Fact]
+    public void A_cluster_that_waits_is_undecided_however_long_it_takes()
+    {
+        SeenCluster[] waiting = [new("n1", [new("n1", "Up", true), new("n2", "Up", false)]), Sees("n3"), new("n4", null)];
+        Look(waiting);
+        Look(waiting, afterSeconds: 3_600);
+        Assert.Equal((RunVerdict.Undecided, "n1 sees n2 as unreachable."), (OneCluster.Verdict, OneCluster.Sentence));
+    }
+
+    [Fact]
+    public void An_hour_keeps_its_totals_and_only_its_last_minutes()
+    {
+        for (var second = 0; second < 3_600; second++)
+        {
+            Look(Whole, afterSeconds: 1);
+            Add(1, second < 45 ? Outcome.Unknown : Outcome.Ok);
+            Add(1, second < 45 ? Outcome.Failed : Outcome.Ok);
+        }
+
+        Assert.Equal("7,110 requests answered and 90 lost, with 45 s of outage.", _watch.Requests.Summary);
+        Assert.Equal((90, 30), (_watch.Requests.Periods.Length, _watch.Requests.Last.Length));
+    }
+
+    private static SeenCluster Sees(string node, params string[] up) => new(node, [.. up.Select(name => new SeenMember(name, "Up", true))]);
+
+    private void Look(SeenCluster[] views, int afterSeconds = 0, bool hasFaults = false) =>
+        _watch.Look(_now += afterSeconds * Second, views, hasFaults);
+
+    private void Add(long value, Outcome outcome = Outcome.Ok, bool isOfSet = false) =>
+        _watch.End(_watch.Begin(new("n2", "add") { Key = "a", Adds = value, IsOfSet = isOfSet }, ++_now), ++_now, outcome, "");
+
+    private void Read(object reply) => _watch.End(_watch.Begin(new("n1", "read") { Key = "a" }, ++_now), ++_now, Outcome.Ok, "", reply);
+}
