@@ -13,13 +13,15 @@ internal sealed class Account : ReceivePersistentActor
         PersistenceId = $"account-{accountId}";
 
         Recover<Deposited>(Apply);
+        Recover<Consulted>(_ => { });
 
         Command<Deposit>(deposit => Persist(new Deposited(deposit.Amount), deposited =>
         {
             Apply(deposited);
             Sender.Tell(new Balance(_balance));
         }));
-        Command<GetBalance>(_ => Sender.Tell(new Balance(_balance)));
+        Command<GetBalance>(_ => Persist(new Consulted(), _ => Sender.Tell(new Balance(_balance))));
+        Command<Audit>(_ => Sender.Tell(new Balance(_balance)));
     }
 
     public override string PersistenceId { get; }

@@ -31,7 +31,7 @@ internal sealed class Auditor : ReceiveActor, IWithTimers
 
             for (var number = _tick; number < count; number += TicksPerRound)
             {
-                accounts.Tell(new GetBalance($"account-{number}"));
+                accounts.Tell(new Audit($"account-{number}"));
             }
 
             _tick = (_tick + 1) % TicksPerRound;

@@ -30,6 +30,8 @@ internal sealed class BankSerializer(ExtendedActorSystem system) : SerializerWit
         {
             "deposit" => new Deposit(accountId, number),
             "get-balance" => new GetBalance(accountId),
+            "audit" => new Audit(accountId),
+            "consulted" => new Consulted(),
             "deposited" => new Deposited(number),
             "balance" => new Balance(number),
             "take-tickets" => new TakeTickets(number),
@@ -44,6 +46,8 @@ internal sealed class BankSerializer(ExtendedActorSystem system) : SerializerWit
     {
         Deposit deposit => ("deposit", deposit.AccountId, deposit.Amount),
         GetBalance get => ("get-balance", get.AccountId, 0),
+        Audit audit => ("audit", audit.AccountId, 0),
+        Consulted => ("consulted", "", 0),
         Deposited deposited => ("deposited", "", deposited.Amount),
         Balance balance => ("balance", "", balance.Amount),
         TakeTickets take => ("take-tickets", "", take.Count),

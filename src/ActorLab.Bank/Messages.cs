@@ -13,6 +13,15 @@ internal sealed record Deposit(string AccountId, long Amount) : IAccountCommand;
 
 internal sealed record GetBalance(string AccountId) : IAccountCommand;
 
+/// <summary>Asks for the balance that is in memory, which may be stale.</summary>
+internal sealed record Audit(string AccountId) : IAccountCommand;
+
+/// <summary>
+/// Stored before a read is answered. A node that was paused and downed can still store an event that the actor's successor has not seen.
+/// The journal then refuses this one, because its sequence number is taken, and the successor stops instead of answering from stale state.
+/// </summary>
+internal sealed record Consulted : IBankMessage;
+
 internal sealed record Deposited(long Amount) : IBankMessage;
 
 internal sealed record Balance(long Amount) : IBankMessage;

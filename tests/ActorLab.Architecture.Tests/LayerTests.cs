@@ -16,6 +16,8 @@ public sealed class LayerTests
         ["ActorLab.Console"] = ["ActorLab.Core"],
         ["ActorLab.Seeded"] = [],
         ["ActorLab.Agent"] = ["ActorLab.Seeded"],
+        ["ActorLab.Bank"] = [],
+        ["ActorLab.BankNode"] = ["ActorLab.Bank", "ActorLab.Agent"],
         ["ActorLab.Cluster"] = ["ActorLab.Core", "ActorLab.Console"],
         ["ActorLab.Testing"] = ["ActorLab.Core", "ActorLab.Cluster", "ActorLab.Agent"],
         ["ActorLab.Workbench"] =

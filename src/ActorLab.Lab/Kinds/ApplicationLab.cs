@@ -17,7 +17,8 @@ internal sealed class ApplicationLab : AkkaLab
     }
 
     private ApplicationLab(LabParts parts, AppNodes app, LiveApp users)
-        : base(parts, live => new AppFrame(parts.Supervisor, parts.Survey, parts.Nodes, app, users, live))
+        : base(parts, live => new AppFrame(
+            parts.Supervisor, node => new NodeWatch(parts.Supervisor, parts.Nodes, parts.Folder, node), app.Reports, users, live))
     {
         _app = app;
         _users = users;
