@@ -84,9 +84,12 @@ internal static class UpCommand
             return false;
         }
 
-        return names.Length == 1
-            ? true
-            : throw new BadInput($"{BuiltInApp.Name} is an application with nodes of its own: give it as the only name after --run.");
+        if (names.Length > 1)
+        {
+            throw new BadInput($"{BuiltInApp.Name} is an application with nodes of its own: give it as the only name after --run.");
+        }
+
+        return true;
     }
 
     /// <summary>The built-in application takes HOCON files as its arguments.</summary>
@@ -102,7 +105,11 @@ internal static class UpCommand
     private static async Task<int> Up(ParseResult parsed, AppRequest request)
     {
         var nodes = parsed.IsGiven(Nodes) ? parsed.GetRequiredValue(Nodes) : (int?)null;
-        var options = Read(parsed, UpOptions.Nothing, Application.MaxNodes) with { Settings = new Dictionary<string, string>(), Hocon = null };
+        var options = Read(parsed, UpOptions.Nothing, Application.MaxNodes) with
+        {
+            Settings = new Dictionary<string, string>(),
+            Hocon = null,
+        };
         if (options.Shape.Store == "memory")
         {
             throw new BadInput("An application's journal goes to --store sqlite or postgres: its nodes cannot share a store in memory.");
