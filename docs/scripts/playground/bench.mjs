@@ -1,24 +1,7 @@
 // Measures the playground. Each figure is the median of its runs, with the lowest and the highest.
-import { deflateSync } from "node:zlib";
-import { address, launch, shows } from "./browser.mjs";
+import { address, launch, linkTo, report, shows, timed } from "./browser.mjs";
 
 const browser = await launch();
-
-/**
- * @param {string} what
- * @param {number[]} values
- */
-function report(what, values, unit = "ms") {
-  const sorted = values.map(Math.round).sort((one, other) => one - other);
-  console.log(`${what}: ${sorted[sorted.length >> 1]} ${unit} (${sorted[0]} to ${sorted.at(-1)}, ${sorted.length} runs)`);
-}
-
-/** @param {() => Promise<unknown>} work */
-async function timed(work) {
-  const start = performance.now();
-  await work();
-  return performance.now() - start;
-}
 
 /** Each visit has a new profile, so nothing is cached. */
 async function firstVisits() {
@@ -53,7 +36,7 @@ async function firstVisits() {
 async function steps() {
   const page = await browser.newPage();
   const saved = { setup: { name: "raft", users: "busy" }, branches: [["@2500000"]] };
-  await page.goto(`${address}#1/${deflateSync(JSON.stringify({ saved })).toString("base64url")}`);
+  await page.goto(linkTo(saved));
   await shows(page, ".headline", "3 of 3 up");
   console.log(`a run of ${await page.getAttribute(".track input", "max")} steps`);
   for (const button of ["Step", "Back"]) {

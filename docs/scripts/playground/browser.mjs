@@ -1,4 +1,5 @@
 // What the scripts of this folder share: a browser, and the address of a playground that lab play serves.
+import { deflateSync } from "node:zlib";
 import { chromium } from "playwright-core";
 
 export const address = process.argv[2];
@@ -16,3 +17,22 @@ export const launch = () => chromium.launch({ executablePath: process.env.CHROMI
  */
 export const shows = (page, selector, text) => page.waitForFunction(
   ([where, what]) => document.querySelector(where)?.textContent.includes(what), [selector, text], { timeout: 300_000 });
+
+/**
+ * @param {string} what
+ * @param {number[]} values
+ */
+export function report(what, values, unit = "ms") {
+  const sorted = values.map(Math.round).sort((one, other) => one - other);
+  console.log(`${what}: ${sorted[sorted.length >> 1]} ${unit} (${sorted[0]} to ${sorted.at(-1)}, ${sorted.length} runs)`);
+}
+
+/** @param {() => Promise<unknown>} work */
+export async function timed(work) {
+  const start = performance.now();
+  await work();
+  return performance.now() - start;
+}
+
+/** @param {object} saved A run. */
+export const linkTo = saved => `${address}#1/${deflateSync(JSON.stringify({ saved })).toString("base64url")}`;

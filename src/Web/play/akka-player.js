@@ -83,8 +83,13 @@ export class AkkaPlayer extends HTMLElement {
       this.backend.notice.tell("This link carries settings. Read them: they run only when you press Run.");
       return true;
     }
+    return await this.#run(saved);
+  }
+
+  /** @param {Saved} saved A new run plays at once. Nothing can be seen of it before its nodes have started. */
+  async #run(saved) {
     if (!await this.backend.open(saved)) return false;
-    if (!saved.branches) this.backend.playback.play();
+    if (!saved.branches && await this.backend.tryTo({ do: "next" })) this.backend.playback.play();
     return true;
   }
 
@@ -108,10 +113,9 @@ export class AkkaPlayer extends HTMLElement {
     const saved = { ...keepsFaults && (this.#waiting ?? this.backend.saved), setup };
     this.backend.notice.tell();
     this.backend.pause();
-    if (!await this.backend.open(saved)) return false;
+    if (!await this.#run(saved)) return false;
     this.#waiting = undefined;
     put(this.#question);
-    if (!saved.branches) this.backend.playback.play();
     return true;
   }
 

@@ -33,7 +33,7 @@ class Playground {
     const { bar, notice, backend } = this.#player;
     this.#show(undefined);
     document.body.classList.toggle("embedded", this.#isEmbedded);
-    document.body.append(headerOf("#", bar, this.#akka.bar), notice, make("main", {}, this.#front, this.#lesson, this.#player, this.#akka));
+    document.body.append(headerOf("#", bar), notice, make("main", {}, this.#front, this.#lesson, this.#player));
     try {
       await loadIndex();
     } catch (error) {
@@ -50,8 +50,11 @@ class Playground {
 
   /** @param {HTMLElement | undefined} screen */
   #show(screen) {
-    for (const other of [this.#front, this.#lesson, this.#player, this.#akka]) other.hidden = other !== screen;
-    for (const player of [this.#player, this.#akka]) player.bar.hidden = player.hidden;
+    for (const part of [this.#front, this.#lesson, this.#player, this.#akka]) part.hidden = part !== screen;
+    const [player, other] = screen === this.#akka ? [this.#akka, this.#player] : [this.#player, this.#akka];
+    other.replaceWith(player);
+    other.bar.replaceWith(player.bar);
+    player.bar.hidden = player.hidden;
     if (screen && screen !== this.#akka) this.#player.warmUp();
     if (screen !== this.#front) return;
     document.title = TITLE;

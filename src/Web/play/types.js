@@ -22,7 +22,8 @@
  *   lessons: {name: string, title: string, steps: number, runnable: number}[], packs: Record<string, Pack>}} Index
  *
  * @typedef {{name: string, topic: string, title: string, answer: string, values?: Record<string, number>, settings?: string[],
- *   script: string[]}} Question About Akka.Cluster. Each line of its script is a time in seconds and a command; the last has only a time.
+ *   script: string[], shows: string}} Question About Akka.Cluster. Each line of its script is a time in seconds and a command, and the last
+ *   has only a time. A spec looks for the words of `shows` on the page.
  * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own or exercise.
  * @typedef {{saved?: Saved, folder?: Folder, edits?: Record<string, string>, puzzle?: string, shows?: string[], valency?: boolean,
  *   hidesFigure?: boolean, question?: Question}} Link
