@@ -48,8 +48,25 @@ internal static class ActorTree
         .Select(shard => (ChildTableOf(shard)?.GetValueOrDefault(Uri.EscapeDataString(entity)) as ChildRestartStats)?.Child)
         .FirstOrDefault(found => found is not null);
 
-    /// <summary>All actors, in no order. Each step costs little, so a caller can spread the walk over time.</summary>
-    public static IEnumerable<IActorRef> Unsorted(IActorRef root) => ChildrenOf(root).SelectMany(Unsorted).Prepend(root);
+    /// <summary>All actors below one, in no order. Each step costs little, so a caller can spread the walk over time.</summary>
+    public static IEnumerable<IActorRef> Unsorted(IActorRef root)
+    {
+        var open = new Stack<IEnumerator<IActorRef>>([ChildrenOf(root).GetEnumerator()]);
+        while (open.TryPeek(out var siblings))
+        {
+            if (!siblings.MoveNext())
+            {
+                open.Pop().Dispose();
+                continue;
+            }
+
+            yield return siblings.Current;
+            if (CellOf(siblings.Current)?.ChildrenContainer is not EmptyChildrenContainer)
+            {
+                open.Push(ChildrenOf(siblings.Current).GetEnumerator());
+            }
+        }
+    }
 
     /// <returns>Null if there is no such actor.</returns>
     public static List<ActorLine>? Below(ExtendedActorSystem system, string path, int depth)

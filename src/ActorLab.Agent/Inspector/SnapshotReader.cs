@@ -19,7 +19,7 @@ internal sealed class SnapshotReader
     private const int MaxMailboxes = 5;
 
     /// <summary>A browser interprets this code.</summary>
-    private static readonly int MailboxesPerSnapshot = OperatingSystem.IsBrowser() ? 10 : 1_000;
+    private static readonly int MailboxesPerSnapshot = OperatingSystem.IsBrowser() ? 10 : 500;
 
     private readonly ExtendedActorSystem _system;
     private readonly Akka.Cluster.Cluster _cluster;

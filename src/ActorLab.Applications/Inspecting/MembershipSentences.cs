@@ -42,7 +42,8 @@ internal static class MembershipSentences
 
         return process.Snapshot switch
         {
-            null when process.Life != "down" => new(AkkaTopic.Membership, [name], $"{name} is starting."),
+            null when process.Life == "starting" => new(AkkaTopic.Membership, [name], $"{name} is starting."),
+            null when process.Life == "running" => new(AkkaTopic.Membership, [name], $"The first report of {name} has not arrived yet."),
             { HasEnded: true } => new(AkkaTopic.Outside, [name], $"{name} has shut down its part of the cluster. It must restart to join."),
             { Gossip.Members: [] } node => OfOldIncarnation(node, sides) ?? new(AkkaTopic.Membership, [name], WhyNotJoined(node, sides)),
             _ => null,

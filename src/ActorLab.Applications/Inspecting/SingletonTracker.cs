@@ -35,7 +35,7 @@ internal sealed class SingletonTracker
         }
 
         _singletons.RemoveAll(singleton => singleton.Managers.Count == 0 && singleton.Buffered is null);
-        var isAnyUnread = Array.Exists(nodes, node => node.IsStale && node.Snapshot is null);
+        var isAnyUnread = Array.Exists(nodes, node => node is { Snapshot: null, Life: not ("down" or "starting") });
         return _singletons.ConvertAll(singleton => singleton.Conclude(now, isAnyUnread));
     }
 

@@ -5,6 +5,7 @@ using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using Serilog;
 
 namespace ActorLab.Lab;
 
@@ -12,7 +13,8 @@ namespace ActorLab.Lab;
 /// Collects the snapshots of a lab's processes, in rounds. Pages and commands share each round, there are at most two a second, and
 /// there are none while nobody looks.
 /// </summary>
-internal sealed class LabInspector(LabParts lab, CancellationToken ended) : IInspectedCluster
+internal sealed class LabInspector(Supervisor supervisor, NodeSurvey survey, NodeClient client, ILogger log, CancellationToken ended)
+    : IInspectedCluster
 {
     /// <summary>A node's first snapshot can exceed the time limit, because its code has yet to be compiled.</summary>
     private const int FailuresUntilSilent = 2;
@@ -22,8 +24,8 @@ internal sealed class LabInspector(LabParts lab, CancellationToken ended) : IIns
     private static readonly TimeSpan Lingers = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan CommandPatience = TimeSpan.FromSeconds(5);
 
-    private readonly AkkaSurvey _survey = new(lab.Survey, lab.Nodes);
-    private readonly ClusterWatch _watch = new() { ClockOffset = node => -(long)lab.Nodes.ClockOffset(node).TotalMicroseconds };
+    private readonly AkkaSurvey _akka = new(survey, client);
+    private readonly ClusterWatch _watch = new() { ClockOffset = node => -(long)client.ClockOffset(node).TotalMicroseconds };
     private readonly Dictionary<string, Asked> _nodes = [];
     private readonly Lock _gate = new();
     private Task<Round>? _round;
@@ -71,15 +73,15 @@ internal sealed class LabInspector(LabParts lab, CancellationToken ended) : IIns
     }
 
     public Task<T> Ask<T>(string? node, string question, CancellationToken stopped)
-        where T : class => OrFailed(_survey.Ask<T>(node, question, stopped));
+        where T : class => OrFailed(_akka.Ask<T>(node, question, stopped));
 
     public Task<List<(string Node, T Answer)>> AskAll<T>(OutputWriter c, string question, CancellationToken stopped)
-        where T : class => _survey.AskAll<T>(c, question, stopped);
+        where T : class => _akka.AskAll<T>(c, question, stopped);
 
     public async Task<bool> Crash(string node, string path, CancellationToken stopped)
     {
         var route = $"akka/crash?path={Uri.EscapeDataString(path)}";
-        var request = lab.Nodes.Ask(lab.Survey.Asked(node), HttpMethod.Post, route, new { }, NodeClient.AnswerLimit, stopped);
+        var request = client.Ask(survey.Asked(node), HttpMethod.Post, route, new { }, NodeClient.AnswerLimit, stopped);
         var (status, body) = await OrFailed(request).ConfigureAwait(false);
         return status == HttpStatusCode.OK
             ? (bool)body!
@@ -109,7 +111,7 @@ internal sealed class LabInspector(LabParts lab, CancellationToken ended) : IIns
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            lab.Log.Error(e, "The Akka cluster could not be inspected");
+            log.Error(e, "The Akka cluster could not be inspected");
         }
     }
 
@@ -135,7 +137,7 @@ internal sealed class LabInspector(LabParts lab, CancellationToken ended) : IIns
         }
 
         _roundAt = Stopwatch.GetTimestamp();
-        var infos = lab.Supervisor.Nodes.ToList();
+        var infos = supervisor.Nodes.ToList();
         await Task.WhenAll(infos.Select(info => AskFor(info, isResumed: sinceLast > Lingers)))
             .WaitAsync(Patience, ended).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         List<NodeSnapshot> fresh = [.. infos.Select(info => _nodes[info.Name].Collect()).OfType<NodeSnapshot>()];
@@ -165,7 +167,7 @@ internal sealed class LabInspector(LabParts lab, CancellationToken ended) : IIns
         if (node.Answer is null && info.Life == NodeLife.Running)
         {
             node.QuestionAt = _roundAt;
-            node.Answer = lab.Nodes.Read<NodeSnapshot>(info.Name, $"akka/snapshot?since={_watch.CursorOf(info.Name)}", ended);
+            node.Answer = client.Read<NodeSnapshot>(info.Name, $"akka/snapshot?since={_watch.CursorOf(info.Name)}", ended);
         }
 
         return node.Answer ?? Task.CompletedTask;
@@ -174,6 +176,7 @@ internal sealed class LabInspector(LabParts lab, CancellationToken ended) : IIns
     private string LifeOf(NodeInfo info) => (info.Life, _nodes[info.Name]) switch
     {
         (NodeLife.Paused, _) => "paused",
+        (NodeLife.Running, { Failures: 0 }) when _watch.CursorOf(info.Name) == 0 => "running", // the first question is still open
         (NodeLife.Running, { AnsweredQuestionAt: 0 }) when DateTimeOffset.Now - info.Started < TimeSpan.FromMinutes(1) => "starting",
         (NodeLife.Running, { AnsweredQuestionAt: > 0, Failures: 0 }) => "running",
         (NodeLife.Running or NodeLife.Unreachable, _) => "silent",
