@@ -4,7 +4,7 @@ using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-var settings = NodeSettings.Read(overridingFiles: args);
+var settings = BankNodeSettings.Read(overridingFiles: args);
 var branch = new TaskCompletionSource<Branch>(TaskCreationOptions.RunContinuationsAsynchronously);
 
 var builder = Host.CreateEmptyApplicationBuilder(settings: null);

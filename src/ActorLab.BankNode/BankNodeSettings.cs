@@ -6,7 +6,7 @@ using Akka.Persistence.Sql;
 namespace ActorLab.BankNode;
 
 /// <summary>The bank's settings on a process. The lab replaces the addresses and the database, as it does for any application.</summary>
-internal static class NodeSettings
+internal static class BankNodeSettings
 {
     private const string OfProcess = """
         akka.remote.dot-netty.tcp { hostname = "127.0.0.1", port = 4053 }
