@@ -19,7 +19,11 @@ public sealed partial class ReleasedSurfaceTests
     [Fact]
     public void Every_assembly_in_the_packages_lists_its_public_types_and_withdraws_none()
     {
-        string[] withoutApi = ["ActorLab.PetabridgeCmd", "ActorLab.Playground", "ActorLab.Site"]; // no program can refer to these
+        string[] withoutApi = // no program can refer to these
+        [
+            "ActorLab.PetabridgeCmd", "ActorLab.Playground", "ActorLab.Site", "ActorLab.BrowserCluster", "ActorLab.Bank",
+            "ActorLab.BankNode",
+        ];
         var projects = Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "ActorLab.*")
             .Where(project => !withoutApi.Contains(Path.GetFileName(project)));
         string[] allInternal = ["ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded"];
