@@ -50,10 +50,15 @@ public sealed class LayerTests
             "ActorLab.Core", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Workbench",
             "ActorLab.Exhibits", "ActorLab.Controller",
         ],
+        ["ActorLab.BrowserCluster"] =
+        [
+            "ActorLab.Core", "ActorLab.Console", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Seeded", "ActorLab.Agent",
+            "ActorLab.Applications", "ActorLab.Bank", "ActorLab.Playground",
+        ],
         ["ActorLab.Site"] =
         [
             "ActorLab.Core", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Playground",
-            "ActorLab.Cluster", "ActorLab.Console", "ActorLab.Exhibits",
+            "ActorLab.Cluster", "ActorLab.Console", "ActorLab.Exhibits", "ActorLab.Seeded", "ActorLab.Bank", "ActorLab.BrowserCluster",
         ],
         ["pbm"] = ["ActorLab.Console", "ActorLab.Core"],
     };

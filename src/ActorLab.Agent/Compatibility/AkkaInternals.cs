@@ -83,6 +83,16 @@ internal static class AkkaInternals
         message => message,
         message => new AkkaMember(AkkaUse.RoleNodes, Data, $"Serialization.Proto.Msg.{message}", "Parser", "MessageParser`1"));
 
+    // To start each run in a browser from the same static fields, and to give the reader's settings their lines.
+    public static readonly AkkaMember MonotonicClock = new(AkkaUse.Browser, "Akka", "Util.MonotonicClock");
+    public static readonly AkkaMember SharedRandom = new(AkkaUse.Browser, "Akka", "Util.ThreadLocalRandom", "_rng", "ThreadLocal`1");
+    public static readonly AkkaMember UnsubscriberCount =
+        new(AkkaUse.Browser, "Akka", "Event.EventStream", "UnsubscribersCounter", "AtomicCounter");
+    public static readonly AkkaMember TransportCount =
+        new(AkkaUse.Browser, "Akka.Remote", "Transport.AkkaProtocolTransport", "UniqueId", "AtomicCounter");
+    public static readonly AkkaMember VersionCount = new(AkkaUse.Browser, Data, "VersionVector", "Counter", "AtomicCounterLong");
+    public static readonly AkkaMember HoconPosition = new(AkkaUse.Browser, "Akka", "Configuration.Hocon.Tokenizer", "_index", "Int32");
+
     public static IEnumerable<AkkaMember> All => typeof(AkkaInternals).GetFields().Concat(typeof(Inspected).GetFields())
         .Select(row => row.GetValue(null)).OfType<AkkaMember>().Concat(DataParsers.Values);
 

@@ -19,6 +19,9 @@ internal enum AkkaUse
 
     /// <summary>The inspector. It does without a member that is missing, so no program is refused for one.</summary>
     Inspector = 8,
+
+    /// <summary>The cluster in a browser. It runs on the lab's own version of Akka.NET.</summary>
+    Browser = 16,
 }
 
 /// <summary>A row of <see cref="AkkaInternals"/>. It is looked up when it is first needed.</summary>

@@ -7,7 +7,7 @@ internal sealed class Chronicle
 {
     private const int MaxKept = 300;
     private const int MaxEventsInFrame = 14;
-    private const int MaxLinesInFrame = 6;
+    private const int MaxLinesInFrame = 20;
     private const int MaxLineLength = 240;
 
     /// <summary>Reports that lie further apart are about different things.</summary>

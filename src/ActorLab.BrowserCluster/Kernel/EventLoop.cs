@@ -1,7 +1,7 @@
-using System.Runtime.CompilerServices;
 using ActorLab.Seeded;
 using Akka.Actor;
 using Akka.Actor.Internal;
+using static ActorLab.Seeded.DotNetInternals.OfBrowser;
 
 namespace ActorLab.BrowserCluster;
 
@@ -173,12 +173,6 @@ internal sealed class EventLoop
                 break;
         }
     }
-
-    [UnsafeAccessor(UnsafeAccessorKind.Method)]
-    private static extern void ExecuteFromThreadPool(Task task, Thread thread);
-
-    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "t_currentTask")]
-    private static extern ref Task? CurrentTask(Task? owner);
 
     private sealed record Work(LoopProcess Owner, object Item);
 

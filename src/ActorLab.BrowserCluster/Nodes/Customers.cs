@@ -10,6 +10,7 @@ namespace ActorLab.BrowserCluster;
 internal sealed class Customers
 {
     private const string Tickets = "tickets";
+    private const int FirstAccounts = 30;
 
     /// <summary>A node gives up sooner, unless it is paused or dead.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3.5);
@@ -49,10 +50,26 @@ internal sealed class Customers
         _loop.After(TimeSpan.FromSeconds(1.0 / _setup.Rate), _loop.Driver, Arrive);
         var node = Serving.ElementAtOrDefault((int)_dice.Below(Serving.Count));
         var errand = Draw();
-        _hasOpened |= Serving.Count >= _setup.Nodes || _loop.Now >= OpensBy;
+        if (!_hasOpened && (Serving.Count >= _setup.Nodes || _loop.Now >= OpensBy))
+        {
+            Open();
+        }
+
         if (_hasOpened)
         {
             Send(node, errand);
+        }
+    }
+
+    /// <summary>The first accounts are read at once, so that the shards have their places before a fault comes.</summary>
+    private void Open()
+    {
+        _hasOpened = true;
+        for (var number = 0; number < Math.Min(_setup.Accounts, FirstAccounts) && Serving.Count > 0; number++)
+        {
+            var node = Serving[number % Serving.Count];
+            var account = $"account-{number}";
+            _loop.After(TimeSpan.FromMilliseconds(50 * number), node.Process, () => node.Branch!.BalanceOf(account));
         }
     }
 

@@ -37,7 +37,7 @@ internal sealed class LiveCluster
 
     public AppWatch Users { get; }
 
-    public ClusterWatch Inspector { get; } = new();
+    public ClusterWatch Inspector { get; } = new() { ClockOffset = _ => 0 };
 
     public FaultPlan Faults { get; private set; } = FaultPlan.None;
 

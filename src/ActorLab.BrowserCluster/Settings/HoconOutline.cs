@@ -1,4 +1,4 @@
-using System.Runtime.CompilerServices;
+using ActorLab.Agent;
 using ActorLab.Core;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
@@ -43,7 +43,9 @@ internal sealed class HoconOutline
         _substitutions.ForEach(substitution => Expand(substitution, 0));
     }
 
-    private int Line => HoconText.LineAt(_text, PositionOf(_tokens));
+    private int Position => AkkaInternals.HoconPosition.Get<int>(_tokens);
+
+    private int Line => HoconText.LineAt(_text, Position);
 
     /// <summary>Whether a path is this section, or lies in it.</summary>
     public static bool IsIn(string path, string section) =>
@@ -60,9 +62,6 @@ internal sealed class HoconOutline
     /// <summary>Where it was last set. A key that a substitution has brought gets the line of its section.</summary>
     public int LineOf(string path) =>
         _lines.TryGetValue(path, out var line) || !path.Contains('.') ? line : LineOf(path[..path.LastIndexOf('.')]);
-
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_index")]
-    private static extern ref int PositionOf(Tokenizer tokens);
 
     private void ReadRoot()
     {
@@ -136,13 +135,13 @@ internal sealed class HoconOutline
     /// <summary>Returns false if no value begins here.</summary>
     private bool ReadValue(string path, int depth)
     {
-        var start = PositionOf(_tokens);
+        var start = Position;
         while (ReadPartOfValue(path, depth))
         {
             _tokens.PullSpaceOrTab();
         }
 
-        var hasValue = PositionOf(_tokens) > start;
+        var hasValue = Position > start;
         if (_tokens.IsComma())
         {
             _tokens.Take();

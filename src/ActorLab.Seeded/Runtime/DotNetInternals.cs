@@ -288,6 +288,20 @@ internal static partial class DotNetInternals
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = JsonLastObject)]
     public static extern ref JsonTypeInfo? LastObjectOf(JsonSerializerOptions options);
 
+    /// <summary>Of the one version of .NET that the playground brings along. They are not rows, so no installed .NET needs them.</summary>
+    public static class OfBrowser
+    {
+        /// <summary>The next use of <see cref="Random.Shared"/> draws a new seed.</summary>
+        public static void ForgetSharedRandom() =>
+            Random.Shared.GetType().GetField("t_random", BindingFlags.Static | BindingFlags.NonPublic)!.SetValue(null, null);
+
+        [UnsafeAccessor(UnsafeAccessorKind.Method)]
+        public static extern void ExecuteFromThreadPool(Task task, Thread thread);
+
+        [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "t_currentTask")]
+        public static extern ref Task? CurrentTask(Task? owner);
+    }
+
     [AttributeUsage(AttributeTargets.Field)]
     private sealed class MemberOfAttribute(string type, string assembly = RuntimeMember.CoreLibrary) : Attribute
     {

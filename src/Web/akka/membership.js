@@ -1,12 +1,11 @@
 // The upper half of a node's card: the members as it sees them, its failure detector, its gossip and its resolver.
 import { make } from "../base/dom.js";
-import { seconds, toneOf } from "./words.js";
+import { phiOf, seconds, toneOf } from "./words.js";
 
 /** @typedef {import("../run/frames.js").NodeSnapshot} Snapshot */
 
 /** Where the threshold stands on the bar of phi. */
 const THRESHOLD_AT = 2 / 3;
-const MAX_PHI = 99;
 /** @type {Record<string, string>} */
 const DECISIONS = {
   DownUnreachable: "this side stays",
@@ -36,7 +35,7 @@ function memberRow({ uid, gossip, heartbeats, settings }, member) {
     make("span", { class: "seen" }, gossip.seenBy.includes(node) ? "✓" : "–"),
     beat
       ? [meter(THRESHOLD_AT * beat.phi / settings.threshold, `phi ${beat.phi >= settings.threshold ? "bad" : "warn"}`),
-        make("span", { class: "number" }, beat.phi >= MAX_PHI ? `>${MAX_PHI}` : beat.phi.toFixed(1))]
+        make("span", { class: "number" }, phiOf(beat))]
       : make("span", { class: "unwatched dim" }, member.uid === uid ? "itself" : ""),
     remark && make("span", { class: `remark ${isReachable ? "warn" : "bad"}` }, remark));
 }

@@ -1,5 +1,10 @@
 // Akka's names and times, as the stage shows them.
 
+const MAX_PHI = 99;
+
+/** @param {import("../run/frames.js").HeartbeatView} heartbeat The inspector caps phi, which soon becomes infinite. */
+export const phiOf = ({ phi }) => phi >= MAX_PHI ? `>${MAX_PHI}` : phi.toFixed(1);
+
 /** @param {number} millis */
 export const seconds = millis => `${Math.ceil(Math.max(0, millis) / 1000)} s`;
 

@@ -11,6 +11,8 @@ import { AkkaBackend } from "./akka-backend.js";
 
 /** With Akka's defaults, a cluster is over a crash after about 50 s. */
 const SECONDS_AFTER_FAULTS = 70;
+/** Slower settings get more time, in steps. */
+const EXTRA_SECONDS = [30, 60, 90, 120, 180, 240, 300];
 
 /** @param {string} move */
 const timeOf = move => Number.parseInt(move.slice(1), 10);
@@ -32,10 +34,22 @@ class Side {
     this.view.inert = true;
   }
 
-  /** @param {string[]} moves Gives its settings and its results, each by name. */
+  /** Whether time alone will still change something. */
+  get isCountingDown() {
+    const { nodes = [], explanation = [] } = this.backend.frame?.akka ?? {};
+    return explanation.some(({ topic }) => topic === "detector") || explanation[0]?.topic === "sharding"
+      || nodes.some(({ isStale, snapshot }) =>
+        !isStale && (snapshot?.resolver?.decidesInMillis || snapshot?.singletons.some(manager => manager.startsInMillis)));
+  }
+
+  /** @param {string[]} moves */
   async play(moves) {
+    if (!await this.backend.open({ setup: this.setup, branches: [moves] })) throw new Error(`${this.title}, the cluster did not run.`);
+  }
+
+  /** Its settings and its results, each by name. */
+  async outcome() {
     const { used } = await this.backend.examine(this.setup.hocon);
-    if (!await this.backend.open({ setup: this.setup, branches: [moves] })) throw new Error(`${this.title} did not run.`);
     const { requests, events } = await this.backend.report();
     const { frame, scenario, saved } = this.backend;
     const decisions = events.filter(event => event.kind === "decision").map(({ at, label }) => `${this.backend.nameOf(at)}: ${label}`);
@@ -50,13 +64,13 @@ class Side {
         ["Decisions", decisions.join("; ") || "none"],
         ["Running at the end", this.backend.nodesThatAre("running").join(", ") || "no node"],
         ["Broken checks", broken?.join(", ") || "none"],
-        ["At the end", frame?.play?.ending ?? frame?.akka?.explanation[0].text ?? ""],
+        [`At the end, after ${frame?.play?.name}`, frame?.play?.ending ?? frame?.akka?.explanation[0].text ?? ""],
       ]),
     };
   }
 }
 
-/** @type {(sides: Side[], outcomes: Awaited<ReturnType<Side["play"]>>[]) => HTMLElement} */
+/** @type {(sides: Side[], outcomes: Awaited<ReturnType<Side["outcome"]>>[]) => HTMLElement} */
 function tableOf(sides, outcomes) {
   const [left, right] = outcomes.map(outcome => outcome.settings);
   const differing = [...new Set([...left.keys(), ...right.keys()])].filter(key => left.get(key) !== right.get(key));
@@ -65,7 +79,7 @@ function tableOf(sides, outcomes) {
   return make("table", {},
     make("tr", {}, make("td", {}, differing.length === 0 && "No setting differs."), sides.map(side => make("th", {}, side.title))),
     differing.map(key => row(make("code", {}, key), [left, right].map(settings => make("code", {}, settings.get(key) ?? "(Akka's default)")))),
-    [...outcomes[0].results.keys()].map(name => row(name, outcomes.map(outcome => outcome.results.get(name)))));
+    [...outcomes[0].results.keys()].map((name, place) => row(name, outcomes.map(outcome => [...outcome.results.values()][place]))));
 }
 
 /** @type {(saved: import("./types.js").Saved, edited: Setup) => Promise<void>} */
@@ -79,7 +93,7 @@ export async function openAkkaComparison({ setup, branches = [], branch = 0 }, e
   const results = make("div", { class: "stack" });
   const transport = new RunTransport(leader);
   const sheet = openSheet("The same faults under two settings",
-    make("p", {}, `Both run for ${leader.nameOf(end)}, with ${faults || "no fault: make one first, and compare again"}. `,
+    make("p", {}, `Both run with ${faults || "no fault: make one first, and compare again"}. `,
       make("span", { class: "hint" }, "A second of outage is one in which a lost request began.")),
     results, make("div", { class: "pair" }, sides.map(side => side.element)));
   sheet.classList.add("comparison");
@@ -90,7 +104,12 @@ export async function openAkkaComparison({ setup, branches = [], branch = 0 }, e
     }
   });
   try {
-    put(results, tableOf(sides, await Promise.all(sides.map(side => side.play([...commands, `@${end}`])))), transport);
+    await Promise.all(sides.map(side => side.play([...commands, `@${end}`])));
+    for (const extra of EXTRA_SECONDS) {
+      if (!sheet.open || !sides.some(side => side.isCountingDown)) break;
+      await Promise.all(sides.map(side => side.backend.tryTo({ do: "go", time: end + extra * 1e6 })));
+    }
+    if (sheet.open) put(results, tableOf(sides, await Promise.all(sides.map(side => side.outcome()))), transport);
     leader.frames.add(({ now }) => follower.tryTo({ do: "go", time: now }));
   } catch (error) {
     put(results, make("p", { class: "bad" }, messageOf(error)));

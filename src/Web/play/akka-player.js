@@ -15,9 +15,11 @@ import { linkField } from "./share.js";
 
 /** @typedef {import("./types.js").Saved} Saved */
 
-const HOW = "Click a node or a shard. Drag a line between nodes to partition them. The moving dots are heartbeats.";
+const HOW = "Click a node or a shard. Drag a line between nodes to partition them.";
 const HELP = [
   "Each box is a node with its own actor system. Click a node to stop, pause or starve it. Drag a line between nodes to partition them.",
+  "A box shows what its node believes. ✓ marks the members that have seen the newest gossip. The moving dots are heartbeats. "
+    + "Phi rates the silence since the last one: past the mark on its bar, that member is unreachable.",
   "Akka waits a lot. “Next event” hurries through a wait. Drag the slider back and do something else: that begins a branch.",
 ];
 const DIFFERENCES = [

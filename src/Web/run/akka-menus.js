@@ -1,4 +1,5 @@
 // What the reader can see of a member or a shard, and do to it.
+import { phiOf } from "../akka/words.js";
 import { closingButton, openMenu, openSheet } from "../base/dialogs.js";
 import { button, make, put } from "../base/dom.js";
 import { counted } from "../base/words.js";
@@ -38,7 +39,7 @@ function openActors({ commands }, node) {
 /** @param {import("./frames.js").NodeSnapshot} snapshot */
 const membersOf = ({ gossip, heartbeats }) => gossip.members.length > 0 && tableOf(["member", "incarnation", "roles", "version", "phi"],
   gossip.members.map(({ node, status, uid, roles, version }) =>
-    [`${node} ${status}`, uid, roles.join(", "), version, heartbeats.find(({ peer }) => peer === node)?.phi.toFixed(1)]));
+    [`${node} ${status}`, uid, roles.join(", "), version, heartbeats.filter(({ peer }) => peer === node).map(phiOf)]));
 
 /** @type {(backend: Backend, name: string, card: Element) => void} */
 export function openMemberMenu(backend, name, card) {
