@@ -56,6 +56,8 @@ live() { # the picture of the README
 
 application() {
   lab up --app "$docs/examples/shop.cs" --port 0 --detach
+  lab pbm --data "$work/.lab" live load ShopTest 10
+  lab pbm --data "$work/.lab" cluster tail --for 15s
   lab pbm --data "$work/.lab" partition isolate n3
   lab pbm --data "$work/.lab" cluster tail --for 6s
   shoot application 1360,860 "$(link)"

@@ -41,5 +41,9 @@ internal static class BankNodeSettings
     }
 
     private static HoconRoot Parse(string file) =>
-        Parser.Parse(File.ReadAllText(file), included => Parse(Path.Combine(Path.GetDirectoryName(file)!, included)));
+        Parser.Parse(HoconIn(File.ReadAllText(file)), included => Parse(Path.Combine(Path.GetDirectoryName(file)!, included)));
+
+    /// <summary>An <c>App.config</c> has it in a CDATA section.</summary>
+    private static string HoconIn(string text) =>
+        text.TrimStart().StartsWith('<') ? text.Split("<hocon", 2)[^1].Split("<![CDATA[", 2)[^1].Split("]]>")[0] : text;
 }

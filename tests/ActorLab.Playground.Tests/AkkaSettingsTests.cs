@@ -61,7 +61,7 @@ public sealed class AkkaSettingsTests
     [InlineData("a =\nb = 2", "a has no value")]
     [InlineData("a = ${b}\nb = ${a}", "${b} refers to itself")]
     [InlineData("a = ${HOST}", "${HOST} is not set")]
-    [InlineData("include \"other.conf\"", "a page cannot include")]
+    [InlineData("include \"other.conf\"", "these settings cannot include")]
     [InlineData($"{Resolver}.active-strategy = keep-all", "active-strategy = keep-all cannot be used")]
     [InlineData($"{Resolver}.active-strategy = static-quorum", "active-strategy = static-quorum cannot be used (it needs")]
     [InlineData("akka.cluster.failure-detector.threshold = high\nakka.cluster.roles = []", "threshold = high cannot be used")]

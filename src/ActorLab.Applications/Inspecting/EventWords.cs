@@ -7,9 +7,11 @@ namespace ActorLab.Applications;
 internal sealed class EventWords(Chronicle chronicle)
 {
     private const int MaxShards = 100_000;
+    private const long RegistrationGapMicros = 30_000_000;
 
     private readonly Dictionary<string, string> _namesByAddress = [];
     private readonly Dictionary<string, string> _shardHomes = [];
+    private readonly Dictionary<string, long> _registeringAt = [];
     private readonly List<(Heard Start, string From)> _moves = [];
 
     /// <summary>The nodes whose resolver has just announced instability. That is the reason for their next decision.</summary>
@@ -134,9 +136,26 @@ internal sealed class EventWords(Chronicle chronicle)
         {
             _unstable.Add(node);
         }
+        else if (line.Contains("Trying to register to coordinator", StringComparison.Ordinal))
+        {
+            TellOfRegistration(heard);
+        }
         else if ((DecisionIn(heard) ?? EventIn(node, line)) is { } words)
         {
             chronicle.Add(heard, words, new LogClue(line, Node: node));
+        }
+    }
+
+    /// <summary>A region logs this at each attempt, and only the first of a series is an event.</summary>
+    private void TellOfRegistration(Heard heard)
+    {
+        var region = $"The region {heard.Event.Detail.Split(':')[0]} on {heard.Node}";
+        var isRepeated = _registeringAt.TryGetValue(region, out var last) && heard.At - last < RegistrationGapMicros;
+        _registeringAt[region] = heard.At;
+        if (!isRepeated)
+        {
+            var words = new AkkaEvent(AkkaEventKind.Shards, "no coordinator", $"{region} has no answer from its coordinator.");
+            chronicle.Add(heard, words, new LogClue(heard.Event.Detail, Node: heard.Node));
         }
     }
 

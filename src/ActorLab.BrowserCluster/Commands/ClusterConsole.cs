@@ -35,12 +35,13 @@ internal sealed class ClusterConsole
                 With(FaultSyntax.List, c => c.Table(["node", "process"], now.Akka.Nodes.Select(Cell[] (node) => [node.Name, node.Life]))),
             ]),
             new Palette("partition", PartitionSyntax.Summary,
-                [.. NetworkCommands.OnCuts.Select(Acts), With(PartitionSyntax.Show, c => PartitionSyntax.ShowCuts(c, _ids, now.Faults.Cuts))]),
+                [.. PlanCommands.OnCuts.Select(Acts), With(PartitionSyntax.Show, c => PartitionSyntax.ShowCuts(c, _ids, now.Faults.Cuts))]),
             new Palette("link", "Delay or drop the packets between nodes.",
             [
-                .. NetworkCommands.OnRules.Select(Acts),
+                .. PlanCommands.OnRules.Select(Acts),
                 With(LinkSyntax.Show, c => c.Table(LinkSyntax.Columns, now.Faults.Links.Select(LinkSyntax.RowOf))),
             ]),
+            new Palette("journal", JournalSyntax.Summary, [.. PlanCommands.OnJournals.Select(Acts)]),
             new Palette("live", "The verdict.", [With(verdict, c => VerdictTable.Show(c, now.Verdicts, ClusterMoment.NameOf))]),
         ]);
     }
@@ -91,7 +92,7 @@ internal sealed class ClusterConsole
     private static string? WhyAbsent(string palette, string command) => (palette, command) switch
     {
         (_, "tail") or ("log", _) or ("cluster", "status" or "leader") => "is for a cluster of processes. Here the stage shows that.",
-        ("journal" or "fault", _) or ("partition", "flap") => "needs a cluster of processes: lab up --run akka starts one.",
+        ("journal", "show") or ("fault", _) or ("partition", "flap") => "needs a cluster of processes: lab up --run akka starts one.",
         _ => null,
     };
 }

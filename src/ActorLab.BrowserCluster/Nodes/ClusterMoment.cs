@@ -75,6 +75,7 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
             present.Add("partition");
         }
 
+        present.AddRange(Faults.OfJournals.Select(FaultWords.Of));
         var bands = earlier.Where(band => !(Time - band.To > OperationLog.WindowMicros))
             .Select(band => band.To is null && !present.Remove(band.Text) ? band with { To = Time } : band).ToList();
         return [.. bands, .. present.Select(text => new FaultBand(Time, null, text))];

@@ -26,6 +26,7 @@ internal sealed class LiveCluster
         Loop = new EventLoop(setup.Seed);
         SharedStatics.Reset(setup.Seed);
         AgentEvent.Sink = (kind, subject, text) => _judges.Hear(NodeProcess.Current.Name, new AgentEvent(Reported.Now, kind, subject, text));
+        CurrentProcess.Killer = () => Kill(this[NodeProcess.Current.Name]);
         Users = new AppWatch(_judges, startsEmpty: true);
         _customers = new Customers(Loop, setup, Users);
         _settings = settings;
@@ -74,6 +75,7 @@ internal sealed class LiveCluster
 
         TakeSnapshot(node);
         node.Process.IsDead = true;
+        Faults = Faults.WithoutCrashAtWrite(new NodeId(node.Name));
         node.Process.Transport?.Close();
         _judges.Ended(node.Name, Reported.Now);
     }
@@ -84,6 +86,7 @@ internal sealed class LiveCluster
         foreach (var node in Nodes)
         {
             var own = AppFaults.For(node.Name, _nodes.Keys, faults);
+            node.Process.Journal.Fault = own.Journal;
             foreach (var link in node.Process.Links.All)
             {
                 link.Obey(own);
@@ -99,7 +102,7 @@ internal sealed class LiveCluster
         var frame = Inspector.Next(Reported.Now, [.. Nodes.Select(node => new NodeFrame(node.Name, node.Life))], _snapshots);
         _snapshots.Clear();
 
-        var hasFaults = !Faults.Links.IsEmpty || living.Exists(node => node.IsDisturbed)
+        var hasFaults = !Faults.Links.IsEmpty || !Faults.OfJournals.IsEmpty || living.Exists(node => node.IsDisturbed)
             || Faults.Cuts.Any(cut => !this[cut.From.Name].Process.IsDead && !this[cut.To.Name].Process.IsDead);
         _judges.IsDisturbed |= hasFaults || living.Count < Nodes.Count;
         Users.Look(frame.Now, [.. frame.Nodes.Where(node => node.Life != "down").Select(ViewOf)], hasFaults);

@@ -1,4 +1,5 @@
 using ActorLab.Agent;
+using ActorLab.Applications;
 using ActorLab.Bank;
 using ActorLab.Lab;
 using Akka.Configuration;

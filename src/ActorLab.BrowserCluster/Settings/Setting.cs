@@ -1,3 +1,4 @@
+using ActorLab.Applications;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
 

@@ -1,3 +1,4 @@
+using ActorLab.Applications;
 using ActorLab.Core;
 using Akka.Cluster;
 using Akka.Cluster.SBR;

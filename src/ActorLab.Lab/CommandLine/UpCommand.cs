@@ -79,7 +79,8 @@ internal static class UpCommand
     private static bool RunsBuiltIn(ParseResult parsed, Option<string> run)
     {
         var names = parsed.GetRequiredValue(run).Split(',');
-        if (!names.Contains(BuiltInApp.Name) || parsed.IsGiven(AppSwitches.App))
+        if (!names.Contains(BuiltInApp.Name) || parsed.IsGiven(AppSwitches.App)
+            || AlgorithmIndex.Catalogue.FindOrNull(BuiltInApp.Name) is not null)
         {
             return false;
         }
@@ -96,7 +97,13 @@ internal static class UpCommand
     private static AppRequest BuiltInRequest(ParseResult parsed, IEnumerable<Option> ofRoles)
     {
         var request = AppSwitches.Read([BuiltInApp.Description], parsed, parsed.GetRequiredValue(Settings), ofRoles);
-        return FileOf(parsed, Hocon) is { } file ? request with { Arguments = [.. request.Arguments, file] } : request;
+        if (FileOf(parsed, Hocon) is not { } file)
+        {
+            return request;
+        }
+
+        HoconText.RequireReadable(file);
+        return request with { Arguments = [.. request.Arguments, file] };
     }
 
     private static Task<int> Up(UpOptions options) => options.Detach ? Detached.Start(options) : Launcher.Run(options);
@@ -105,7 +112,7 @@ internal static class UpCommand
     private static async Task<int> Up(ParseResult parsed, AppRequest request)
     {
         var nodes = parsed.IsGiven(Nodes) ? parsed.GetRequiredValue(Nodes) : (int?)null;
-        var options = Read(parsed, UpOptions.Nothing, Application.MaxNodes) with
+        var options = Read(parsed, UpOptions.Nothing, Application.MaxNodes, isApplication: true) with
         {
             Settings = new Dictionary<string, string>(),
             Hocon = null,
@@ -132,7 +139,7 @@ internal static class UpCommand
         }).ConfigureAwait(false);
     }
 
-    private static UpOptions Read(ParseResult parsed, string run, int nodes)
+    private static UpOptions Read(ParseResult parsed, string run, int nodes, bool isApplication = false)
     {
         var hocon = parsed.GetRequiredValue(Hocon);
         if (hocon.Length > 0 && !File.Exists(hocon))
@@ -153,7 +160,7 @@ internal static class UpCommand
         }
 
         var (hoconFile, tokenFile) = (FileOf(parsed, Hocon), FileOf(parsed, TokenFile));
-        RequireKnown(parsed.GetRequiredValue(Settings), hocon);
+        RequireKnown(parsed.GetRequiredValue(Settings), isApplication ? "" : hocon);
         RequireApart(parsed.GetRequiredValue(Port), parsed.GetValue(Etcd), nodes);
         var machines = MachineSwitches.Read(parsed, parsed.GetRequiredValue(Data));
         return new UpOptions

@@ -37,7 +37,7 @@ internal sealed class AppFrame(Supervisor supervisor, Func<string, NodeWatch> wa
         return frame with
         {
             Nodes = [.. frame.Nodes.UnionBy(_added.Select(node => node.Frame), node => node.Name)],
-            Scenarios = [Scenario()],
+            Scenarios = [Scenario() with { Parts = AppParts.Of(frame.Akka as AkkaFrame) }],
             Bands = [.. frame.Bands, .. Starvations()],
             IsApplication = true,
         };
@@ -59,7 +59,7 @@ internal sealed class AppFrame(Supervisor supervisor, Func<string, NodeWatch> wa
         Parts: [], [.. users.Verdicts().Select(verdict => verdict.ToFrame())])
     {
         SuggestedRate = users.CanLoad ? LiveApp.UsualRate : null,
-        Load = live.Loads.Of(users.Plan.Name),
+        Load = live.Loads.Of(users.Plan.Name) is { } load ? load with { Remark = users.Read(requests => requests.Summary) } : null,
         Operations = users.Read(requests => requests.Last),
         Periods = users.Read(requests => requests.Periods),
     };

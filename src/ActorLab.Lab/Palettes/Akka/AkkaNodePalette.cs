@@ -20,7 +20,7 @@ internal class AkkaNodePalette(Supervisor supervisor, DataFolder folder, NodeSta
 
     protected override IEnumerable<Command> OwnCommands =>
     [
-        OnNodes("stop", $"Asks processes to exit gracefully (SIGTERM), and kills them after {StopLimit}.", Stop),
+        OnNodes(AkkaSyntax.Stop(Supervisor.StopLimit), Stop),
         OnNodes(FaultSyntax.Start, (c, node) => starter.Start(c, node, Supervisor.Start)),
         Restart,
         .. machines.All,

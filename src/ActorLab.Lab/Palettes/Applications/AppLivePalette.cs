@@ -14,7 +14,7 @@ internal sealed class AppLivePalette(LiveApp app, Func<CancellationToken, Task> 
         Load(app.Plan.Name, SetRate) with { TimeLimit = TimeSpan.FromMinutes(2) },
         Plan,
         Actor,
-        new Command("verdict", "Judges the application so far: one instance, no lost write, one cluster. Fails if broken or undecided.")
+        new Command("verdict", "Judges one instance and, with a load, no lost write and one cluster. Fails if broken or undecided.")
         {
             Parameters = [Scenario.Optional()],
             Example = "live verdict",
@@ -50,11 +50,14 @@ internal sealed class AppLivePalette(LiveApp app, Func<CancellationToken, Task> 
     {
         RequireRunning(c.TextOrNull(Scenario.Name));
         await app.Look(stopped).ConfigureAwait(false);
-        if (app.Read(requests => requests.Summary) is { } summary)
+        var summary = app.Read(requests => requests.Summary);
+        if (summary is not null)
         {
             c.Line(summary);
         }
 
-        Show(c, app.Verdicts());
+        // Scripts that start no load rely on the exit code of the first check alone, also during a fault.
+        var hasLoad = summary is not null || Live.Loads.Of(app.Plan.Name) is not null;
+        Show(c, [.. app.Verdicts().Where(verdict => hasLoad || verdict.Name == SingleInstanceJudge.Name)]);
     }
 }

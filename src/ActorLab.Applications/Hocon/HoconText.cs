@@ -1,6 +1,6 @@
 using ActorLab.Console;
 
-namespace ActorLab.BrowserCluster;
+namespace ActorLab.Applications;
 
 /// <summary>Finds the HOCON in what people paste.</summary>
 internal static class HoconText
@@ -27,6 +27,20 @@ internal static class HoconText
         return end < 0
             ? throw Mistake(LineAt(text, Math.Max(0, start)), "this XML has no complete CDATA section with the HOCON")
             : $"{new string('\n', LineAt(text, start) - 1)}{text[(start + CDataStart.Length)..end]}\n";
+    }
+
+    /// <exception cref="BadInput">The file cannot be read, or is not HOCON.</exception>
+    public static void RequireReadable(string file)
+    {
+        var text = TextFile.Read(file, 4 * MaxLength);
+        try
+        {
+            _ = new HoconOutline(In(text), mayInclude: true);
+        }
+        catch (BadInput mistake)
+        {
+            throw new BadInput($"{Core.SafeText.Shorten(file, 200)}: {mistake.Message}");
+        }
     }
 
     public static int LineAt(string text, int index) => text.AsSpan(0, Math.Min(index, text.Length - 1)).Count('\n') + 1;

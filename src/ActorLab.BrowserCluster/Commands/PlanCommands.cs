@@ -5,13 +5,28 @@ using ActorLab.Lab;
 
 namespace ActorLab.BrowserCluster;
 
-/// <summary>The commands that change the fault plan's links. Their seeds are fixed, so that a link to the run repeats it.</summary>
-internal static class NetworkCommands
+/// <summary>The commands that change the fault plan. Their seeds are fixed, so that a link to the run repeats it.</summary>
+internal static class PlanCommands
 {
     public static ActingCommand[] OnCuts =>
         [.. PartitionSyntax.Fixed("n1|n2,n3").Append(PartitionSyntax.Random(() => 1)).Select(Cutting), new(PartitionSyntax.Heal, Heal)];
 
     public static ActingCommand[] OnRules => [Adding(LinkSyntax.Drop), Adding(LinkSyntax.Delay), new(LinkSyntax.Clear, Clear)];
+
+    public static ActingCommand[] OnJournals => [.. JournalSyntax.All.Select(Striking), new(JournalSyntax.Heal, HealJournals)];
+
+    private static ActingCommand Striking(JournalSyntax syntax) => new(syntax.Command, (cluster, c) =>
+    {
+        var faults = syntax.Read(c, cluster.Nodes.Select(node => node.Name));
+        cluster.Obey(faults.Aggregate(cluster.Faults, FaultsInForce.WithJournalFault));
+        c.Line(string.Join("; ", faults.Select(FaultWords.Of)));
+    });
+
+    private static void HealJournals(LiveCluster cluster, CommandContext c)
+    {
+        cluster.Obey(cluster.Faults with { OfJournals = [] });
+        c.Line(JournalSyntax.Healed, Tone.Good);
+    }
 
     private static ActingCommand Cutting(PartitionSyntax shape) => new(shape.Command, (cluster, c) =>
     {

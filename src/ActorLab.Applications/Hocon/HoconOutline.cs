@@ -3,7 +3,7 @@ using ActorLab.Core;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
 
-namespace ActorLab.BrowserCluster;
+namespace ActorLab.Applications;
 
 /// <summary>
 /// Finds the line of each key and of the first mistake, with Akka's tokenizer. Akka's parser names no lines, silently stops at a stray
@@ -20,11 +20,14 @@ internal sealed class HoconOutline
     private readonly HoconTokenizer _tokens;
     private readonly Dictionary<string, int> _lines = [];
     private readonly List<Substitution> _substitutions = [];
+    private readonly bool _mayInclude;
+    private bool _hasIncluded;
     private int _expansions;
 
     /// <exception cref="Console.BadInput">It is not HOCON that Akka reads as it is written.</exception>
-    public HoconOutline(string text)
+    public HoconOutline(string text, bool mayInclude = false)
     {
+        _mayInclude = mayInclude;
         _text = text;
         _tokens = new HoconTokenizer(text);
         try
@@ -94,7 +97,14 @@ internal sealed class HoconOutline
     {
         for (_tokens.PullWhitespaceAndComments(); !_tokens.EoF && !_tokens.IsEndOfObject(); _tokens.PullWhitespaceAndComments())
         {
-            Require(!_tokens.IsInclude(), "a page cannot include a file, so paste its text here");
+            if (_tokens.IsInclude())
+            {
+                Require(_mayInclude, "these settings cannot include a file, so paste its text here");
+                _tokens.PullInclude();
+                _hasIncluded = true;
+                continue;
+            }
+
             ReadField(path, depth + 1);
         }
     }
@@ -204,7 +214,7 @@ internal sealed class HoconOutline
     {
         var (_, target, line) = substitution;
         var shown = $"${{{SafeText.Shorten(target, 100)}}}";
-        if (!_lines.ContainsKey(target))
+        if (!_lines.ContainsKey(target) && !_hasIncluded)
         {
             throw HoconText.Mistake(line, $"{shown} is not set in this text, and Akka.NET looks nowhere else");
         }
