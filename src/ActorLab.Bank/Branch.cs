@@ -23,7 +23,11 @@ internal sealed class Branch(ActorSystem system, IActorRef accounts, IActorRef t
         var display = system.ActorOf(Props.Create<Display>(mediator), "display");
         var tickets = StartTickets(system, mediator);
         var accounts = await StartAccounts(system).ConfigureAwait(false);
-        Auditor.StartIfWanted(system, accounts);
+        if (Auditor.CountIn(system.Settings.Config) is > 0 and var audited)
+        {
+            system.ActorOf(Props.Create<Auditor>(accounts, audited), "auditor");
+        }
+
         return new Branch(system, accounts, tickets, display);
     }
 

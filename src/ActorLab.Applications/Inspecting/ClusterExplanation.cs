@@ -1,4 +1,3 @@
-using ActorLab.Agent;
 using static ActorLab.Applications.Phrases;
 
 namespace ActorLab.Applications;

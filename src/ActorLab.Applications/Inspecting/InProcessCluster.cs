@@ -1,7 +1,6 @@
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 

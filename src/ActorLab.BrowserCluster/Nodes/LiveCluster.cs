@@ -2,6 +2,7 @@ using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Lab;
 
 namespace ActorLab.BrowserCluster;
 

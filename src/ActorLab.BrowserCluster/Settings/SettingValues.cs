@@ -62,6 +62,7 @@ internal static class SettingValues
         var cluster = new ClusterSettings(config, Bank.BankSettings.SystemName);
         _ = new Akka.Actor.Settings(null, config);
         _ = new RemoteSettings(config);
+        _ = Bank.Auditor.CountIn(config);
         _ = new PhiAccrualFailureDetector(cluster.FailureDetectorConfig, null);
         _ = ClusterShardingSettings.Create(section.GetConfig("sharding"), section.GetConfig("singleton"));
         _ = ClusterSingletonProxySettings.Create(section.GetConfig("singleton-proxy"), false);

@@ -1,6 +1,5 @@
 using ActorLab.Applications;
 using ActorLab.Console;
-using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
