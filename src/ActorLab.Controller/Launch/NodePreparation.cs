@@ -26,7 +26,8 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
     /// <summary>Finds free ports for all nodes.</summary>
     public void TakePorts(IReadOnlyList<string> nodes)
     {
-        var free = ActorLab.Lab.Ports.Free(3 * nodes.Count);
+        // Akka's leader and the winner of a tie go by the lowest address. That is n1's in a simulation and in the browser too.
+        var free = ActorLab.Lab.Ports.Free(3 * nodes.Count).Order().ToList();
         Ports = nodes.Select((name, i) => new NodePorts(
                 name, Remoting?[name].Port ?? free[3 * i], free[(3 * i) + 1],
                 (options.Programs is null ? options.Etcd : 0) switch { null => 0, 0 => free[(3 * i) + 2], { } first => first + i }))
