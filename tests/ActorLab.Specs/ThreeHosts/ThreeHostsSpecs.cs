@@ -1,0 +1,90 @@
+using ActorLab.Applications;
+using ActorLab.Specs.Playground;
+using Xunit.Abstractions;
+
+namespace ActorLab.Specs.ThreeHosts;
+
+/// <summary>Akka decides the same in the browser, on the simulated machine and on processes.</summary>
+public sealed class ThreeHostsSpecs(ITestOutputHelper output)
+{
+    /// <summary>
+    /// Between a fault and a decision lie four timers of 1 s, whose phases differ from run to run: the heartbeat, the check for
+    /// unreachable members, gossip, and the resolver's tick.
+    /// </summary>
+    private const double ToleranceSeconds = 4;
+
+    private readonly Dictionary<FaultScript, List<ScriptOutcome>> _outcomes =
+        FaultScript.All.ToDictionary(script => script, _ => new List<ScriptOutcome>());
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "CI")]
+    public async Task The_browser_and_the_simulated_machine_agree()
+    {
+        await Task.WhenAll(PlayInBrowser(), Simulate());
+        Assert.All(FaultScript.All, script => RequireAgreement(script, hosts: 2));
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task Processes_agree_with_both()
+    {
+        await Task.WhenAll(PlayInBrowser(), Simulate());
+        foreach (var script in FaultScript.All)
+        {
+            Note(script, await ScriptHosts.OnProcesses(script));
+        }
+
+        Assert.All(FaultScript.All, script => RequireAgreement(script, hosts: 3));
+    }
+
+    private async Task PlayInBrowser()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#akka");
+        await page.GoToSecond(0);
+        foreach (var script in FaultScript.All)
+        {
+            Note(script, await ScriptHosts.InBrowser(script, page));
+        }
+
+        Assert.Empty(site.Errors);
+    }
+
+    /// <summary>Scripts with the same cluster share a worker, whose start costs more than a run.</summary>
+    private async Task Simulate()
+    {
+        foreach (var scripts in FaultScript.All.GroupBy(script => (script.Nodes, string.Join('\n', script.SettingLines))))
+        {
+            using var launcher = await ScriptHosts.SimulatorFor(scripts.First());
+            using var pool = new WorkerPool(launcher);
+            foreach (var script in scripts)
+            {
+                Note(script, await ScriptHosts.Simulated(script, pool));
+            }
+        }
+    }
+
+    private void Note(FaultScript script, ScriptOutcome outcome)
+    {
+        lock (_outcomes)
+        {
+            _outcomes[script].Add(outcome);
+            output.WriteLine($"{script.Name}, {outcome}");
+        }
+    }
+
+    private void RequireAgreement(FaultScript script, int hosts)
+    {
+        var outcomes = _outcomes[script];
+        var seen = string.Join('\n', outcomes);
+        Assert.Equal(hosts, outcomes.Count);
+        Assert.True(
+            outcomes.TrueForAll(outcome => outcome.Decisions == script.Decisions && outcome.Survivors == script.Survivors),
+            $"Expected [{script.Decisions}], leaving [{script.Survivors}].\n{seen}");
+        for (var decision = 0; decision < outcomes[0].Seconds.Length; decision++)
+        {
+            var times = outcomes.ConvertAll(outcome => outcome.Seconds[decision]);
+            Assert.True(times.Max() - times.Min() <= ToleranceSeconds, $"The times are over {ToleranceSeconds} s apart.\n{seen}");
+        }
+    }
+}
