@@ -33,7 +33,8 @@ public sealed class AkkaSettingsTests
         Assert.Contains(new($"{Resolver}.activ-strategy", 11, IgnoredAs.Unknown, "Did you mean active-strategy?"), settings.Ignored);
         Assert.Equal(["web", "back end"], settings.For("n1", ["n1"]).GetStringList("akka.cluster.roles"));
         Assert.Equal(["web"], settings.For("n2", ["n1"]).GetStringList("akka.cluster.roles"));
-        Assert.Equal($"akka.cluster.roles = [web, back end]\n{Resolver}.stable-after = 7s\nn2.akka.cluster.roles = [web]\n", settings.ForLink);
+        Assert.Equal(
+            $"akka.cluster.roles = [web, back end]\n{Resolver}.stable-after = 7s\nn2.akka.cluster.roles = [web]\n", settings.ForLink);
     }
 
     [Fact]

@@ -90,7 +90,8 @@ internal sealed class Customers
 
     private void Send(RunningNode? node, Errand errand)
     {
-        var pending = _watch.Begin(new WatchedRequest(node?.Name ?? "", errand.Text) { Key = errand.Key, Adds = errand.Adds }, Reported.Now);
+        var request = new WatchedRequest(node?.Name ?? "", errand.Text) { Key = errand.Key, Adds = errand.Adds };
+        var pending = _watch.Begin(request, Reported.Now);
         var hasEnded = false;
         if (node is null)
         {

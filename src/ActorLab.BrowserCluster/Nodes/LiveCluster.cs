@@ -6,7 +6,7 @@ using ActorLab.Lab;
 
 namespace ActorLab.BrowserCluster;
 
-/// <summary>The nodes of one run, with their faults, their customers and their judges. It only goes forward, and a new one ends it.</summary>
+/// <summary>The nodes of one run, with their faults, customers and judges. It only goes forward, and a new one ends it.</summary>
 internal sealed class LiveCluster
 {
     private static readonly TimeSpan StartsWithin = TimeSpan.FromMilliseconds(400);
@@ -26,7 +26,8 @@ internal sealed class LiveCluster
     {
         Loop = new EventLoop(setup.Seed);
         SharedStatics.Reset(setup.Seed);
-        AgentEvent.Sink = (kind, subject, text) => _judges.Hear(NodeProcess.Current.Name, new AgentEvent(Reported.Now, kind, subject, text));
+        AgentEvent.Sink = (kind, subject, text) =>
+            _judges.Hear(NodeProcess.Current.Name, new AgentEvent(Reported.Now, kind, subject, text));
         CurrentProcess.Killer = () => Kill(this[NodeProcess.Current.Name]);
         Users = new AppWatch(_judges, startsEmpty: true);
         _customers = new Customers(Loop, setup, Users);

@@ -22,7 +22,11 @@ internal sealed class ClusterPalette(NodeSurvey survey, LabInspector inspector, 
         },
         new Command("tail", "Follows what changes: processes, members, reachability, leader.")
         {
-            Parameters = [Parameter.Duration("for", "how long; until Ctrl-C if omitted").AsSwitch().Between(TimeSpan.FromSeconds(1), TimeSpan.FromHours(1))],
+            Parameters =
+            [
+                Parameter.Duration("for", "how long; until Ctrl-C if omitted").AsSwitch()
+                    .Between(TimeSpan.FromSeconds(1), TimeSpan.FromHours(1)),
+            ],
             Example = "cluster tail --for=30s",
             TimeLimit = TimeSpan.FromHours(1),
             Handler = Tail,
@@ -44,7 +48,10 @@ internal sealed class ClusterPalette(NodeSurvey survey, LabInspector inspector, 
         var isAnyOutside = statuses.Any(status => status.Answer?.ClusterStatus == "Removed");
         var frame = isAnyOutside ? await inspector.Look(stopped).ConfigureAwait(false) : null;
         c.Table(
-            ["node", "process", "member", Column.Right("sees up"), "sees unreachable", "sees leader", Column.Right("uptime"), Column.Right("incarnation"), Column.Right("faults")],
+            [
+                "node", "process", "member", Column.Right("sees up"), "sees unreachable", "sees leader", Column.Right("uptime"),
+                Column.Right("incarnation"), Column.Right("faults"),
+            ],
             statuses.Select(s => s.Answer is { } answer
                 ? new Cell[]
                 {
@@ -70,13 +77,16 @@ internal sealed class ClusterPalette(NodeSurvey survey, LabInspector inspector, 
         var leaders = await survey.Leaders(stopped).ConfigureAwait(false);
         foreach (var (scenario, leader) in leaders)
         {
-            c.Say(leader is null ? Cell.Warn($"{scenario} has no leader now") : Cell.Good($"{leader.Node} leads {scenario} in term {leader.Term}"));
+            c.Say(leader is null
+                ? Cell.Warn($"{scenario} has no leader now")
+                : Cell.Good($"{leader.Node} leads {scenario} in term {leader.Term}"));
         }
 
         var views = await survey.Statuses(stopped).ConfigureAwait(false);
         foreach (var view in views.Where(v => v.Answer is not null).GroupBy(v => v.Answer!.Leader))
         {
-            c.Line($"Akka's cluster leader is {view.Key ?? "nobody"}, according to {string.Join(", ", view.Select(v => v.Node.Name))}", Tone.Dim);
+            var believers = string.Join(", ", view.Select(v => v.Node.Name));
+            c.Line($"Akka's cluster leader is {view.Key ?? "nobody"}, according to {believers}", Tone.Dim);
         }
 
         if (leaders.Any(known => known.Leader is null))
