@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Akka.Actor;
-using Akka.Actor.Internal;
 
 #if CLUSTER
 namespace ActorLab.Cluster.Inspection;
@@ -34,9 +33,9 @@ internal sealed class ShardingReader(Func<Akka.Actor.Address, string> nameOf)
         var entities = 0;
         foreach (var child in ActorTree.ChildrenOf(actor))
         {
-            if (ActorTree.TypeOf(child) == ActorTree.Shard && ActorTree.ChildTableOf(child) is { } children)
+            if (ActorTree.TypeOf(child) == ActorTree.Shard && Inspected.Children.Exists)
             {
-                shards.Add(ReadShard(child, children));
+                shards.Add(ReadShard(child));
                 entities += shards[^1].Entities;
             }
         }
@@ -77,11 +76,11 @@ internal sealed class ShardingReader(Func<Akka.Actor.Address, string> nameOf)
         return new CoordinatorView(name, Views.Reuse(before?.Moving, ids), Views.Reuse(before?.Allocations, allocations));
     }
 
-    private ShardView ReadShard(IActorRef shard, IReadOnlyDictionary<string, IChildStats> children)
+    private ShardView ReadShard(IActorRef shard)
     {
-        if (children.Count == 0)
+        if (ActorTree.ChildTableOf(shard) is not { Count: > 0 } children)
         {
-            return new ShardView(ActorTree.NameOf(shard.Path), 0, []); // empty shards share one table
+            return new ShardView(ActorTree.NameOf(shard.Path), 0, []); // an empty shard has no table of its own
         }
 
         if (!_shards.TryGetValue(children, out var view))

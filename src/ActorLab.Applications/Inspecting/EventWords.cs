@@ -7,11 +7,11 @@ namespace ActorLab.Applications;
 internal sealed class EventWords(Chronicle chronicle)
 {
     private const int MaxShards = 100_000;
-    private const long RegistrationGapMicros = 30_000_000;
+    private const long SeriesGapMicros = 10_000_000;
 
     private readonly Dictionary<string, string> _namesByAddress = [];
     private readonly Dictionary<string, string> _shardHomes = [];
-    private readonly Dictionary<string, long> _registeringAt = [];
+    private readonly Dictionary<string, long> _lastLoggedAt = [];
     private readonly List<(Heard Start, string From)> _moves = [];
 
     /// <summary>The nodes whose resolver has just announced instability. That is the reason for their next decision.</summary>
@@ -140,21 +140,45 @@ internal sealed class EventWords(Chronicle chronicle)
         {
             TellOfRegistration(heard);
         }
+        else if (ResolverWords.Between(line, "ClusterSingletonManager state change [", "]") is { Length: > 0 } change)
+        {
+            TellOfHandOver(heard, change.Split(" -> ")[^1]);
+        }
         else if ((DecisionIn(heard) ?? EventIn(node, line)) is { } words)
         {
             chronicle.Add(heard, words, new LogClue(line, Node: node));
         }
     }
 
-    /// <summary>A region logs this at each attempt, and only the first of a series is an event.</summary>
+    /// <summary>A region logs this at each attempt.</summary>
     private void TellOfRegistration(Heard heard)
     {
         var region = $"The region {heard.Event.Detail.Split(':')[0]} on {heard.Node}";
-        var isRepeated = _registeringAt.TryGetValue(region, out var last) && heard.At - last < RegistrationGapMicros;
-        _registeringAt[region] = heard.At;
+        TellFirstOfSeries(heard, new(AkkaEventKind.Shards, "no coordinator", $"{region} has no answer from its coordinator."));
+    }
+
+    /// <summary>A phase may be too short for any snapshot. Each manager of a node logs it, and the line does not say which one.</summary>
+    private void TellOfHandOver(Heard heard, string state)
+    {
+        var meaning = state switch
+        {
+            "WasOldest" => "is no longer the oldest, and asks the next one to take its singletons",
+            "BecomingOldest" => "is now the oldest, and waits until the previous one has handed over or is removed",
+            "HandingOver" => "hands over: a singleton must stop there before it starts elsewhere",
+            _ => null,
+        };
+        if (meaning is not null)
+        {
+            TellFirstOfSeries(heard, new(AkkaEventKind.Singleton, $"{heard.Node} {state}", $"{heard.Node} {meaning}."));
+        }
+    }
+
+    private void TellFirstOfSeries(Heard heard, AkkaEvent words)
+    {
+        var isRepeated = _lastLoggedAt.TryGetValue(words.Text, out var last) && heard.At - last < SeriesGapMicros;
+        _lastLoggedAt[words.Text] = heard.At;
         if (!isRepeated)
         {
-            var words = new AkkaEvent(AkkaEventKind.Shards, "no coordinator", $"{region} has no answer from its coordinator.");
             chronicle.Add(heard, words, new LogClue(heard.Event.Detail, Node: heard.Node));
         }
     }

@@ -21,7 +21,7 @@ function singletonNote({ path, phase, homes, buffered, missingSince, lastGapMill
       buffered > 0 && `, with ${counted(buffered, "message")} buffered`);
   }
   return phase === "running" && lastGapMillis !== undefined
-    && make("p", { class: "dim" }, name, ` started on ${homes[0]} after ${(lastGapMillis / 1000).toFixed(1)} s without one`);
+    && make("p", { class: "dim" }, name, ` started on ${homes[0]} after ${lastGapMillis < 1000 ? `${lastGapMillis} ms` : seconds(lastGapMillis)} without one`);
 }
 
 export class AkkaStage extends HTMLElement {

@@ -7,6 +7,10 @@ import { shorten } from "../base/words.js";
 /** @param {LogLine} line Beside an event it has no room for its node's address, or for long lists of members. */
 const gistOf = ({ text }) => shorten(text.replace(/^Cluster Node \S+ - | \[Member\(.*/g, ""), 150);
 
+/** @param {import("./frames.js").AkkaSentence} sentence One that begins with a node of its side needs no more. */
+const viewpointOf = ({ side, text }) => side.length > 0 && !side.includes(text.replace(/^On /, "").split(/[ ,]/)[0])
+  && make("b", {}, `For ${side.join(", ")}: `);
+
 export class AkkaStory extends HTMLElement {
   #waits = make("div", { "class": "waits scroll", "tabindex": 0, "role": "group", "aria-label": "What the cluster is waiting for" });
   #toggle = button("Akka's log", () => this.#switchList(), { "aria-pressed": "false" });
@@ -36,7 +40,7 @@ export class AkkaStory extends HTMLElement {
     const { explanation, events, log } = akka;
     /** @type {{at: number, text?: string, kind?: string, log?: LogLine}[]} */
     const entries = this.#showsLog ? log.map(line => ({ at: line.at, log: line })) : events;
-    update(this.#waits, explanation, () => explanation.map(({ text }) => make("p", {}, text)));
+    update(this.#waits, explanation, () => explanation.map(sentence => make("p", {}, viewpointOf(sentence), sentence.text)));
     update(this.#list, entries, () => entries.map(({ at, text, kind, log: line }) => make("li", { class: kind },
       make("span", { class: "dim" }, this.#backend.nameOf(at)), " ", make("span", {}, text),
       line && make("code", { class: `level-${line.level}`, title: line.text }, `${line.node}: ${text ? gistOf(line) : line.text}`))));

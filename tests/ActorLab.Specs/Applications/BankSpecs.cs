@@ -1,3 +1,4 @@
+using ActorLab.Specs.Live;
 using ActorLab.Specs.Processes;
 
 namespace ActorLab.Specs.Applications;
@@ -7,7 +8,7 @@ public sealed class BankSpecs
 {
     private const string AllHold = "(?s)One Instance +holds.*No Lost Writes +holds.*Whole Cluster +holds";
 
-    [Fact]
+    [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "CI")]
     public async Task It_serves_a_judged_load_with_nothing_to_build()
     {
@@ -16,6 +17,15 @@ public sealed class BankSpecs
         Assert.Equal(2, (await lab.Pbm("live load raft 5")).Exit);
         Assert.Equal(2, (await lab.Pbm("node starve n1 --share 0")).Exit);
         Assert.Equal(2, (await lab.Pbm("cluster down -a nowhere")).Exit);
+
+        await using var browser = await LiveBrowser.Start();
+        var page = await browser.Open(await lab.NewLink());
+        await page.Shows("akka-stage .singleton.runs", "tickets");
+        await page.ClickAsync("akka-stage .name");
+        await page.Press("Its actors…");
+        await page.Press("Crash /user/display");
+        await page.Shows("akka-stage .actors", "1 restart");
+        Assert.Empty(browser.Errors);
     }
 
     [Fact]

@@ -43,9 +43,14 @@ public sealed class AkkaSpecs
         await page.Shows(".waits", "nothing to wait for");
         await page.Shows("[data-node=n2] .actors", "1 restart");
 
+        // A shard that has just moved has no entity yet, and must still be drawn.
+        await page.Type("node add");
+        await page.GoToSecond(41);
+        await page.Shows("[data-node=n4] .shard");
+
         var hash = await page.TraceHash();
         var fresh = await site.Open(await page.Link());
-        await fresh.Shows(".branches", "B: 30.0 s");
+        await fresh.Shows(".branches", "B: 41.0 s");
         Assert.Equal(hash, await fresh.TraceHash());
         Assert.Empty(site.Errors);
     }
