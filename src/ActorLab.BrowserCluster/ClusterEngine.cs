@@ -7,7 +7,7 @@ using ActorLab.Playground;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>What the reader is told about a text of settings.</summary>
-internal sealed record SettingsReport(string? ForLink, List<Setting> Used, List<IgnoredSetting> Ignored);
+internal sealed record SettingsReport(string? ForLink, List<HoconSetting> Used, List<IgnoredSetting> Ignored);
 
 /// <summary>How a run has gone up to the moment that is shown. Its events come oldest first.</summary>
 internal sealed record RunReport(string TraceHash, RequestTotals Requests, AkkaEvent[] Events);

@@ -1,3 +1,4 @@
+using ActorLab.Applications;
 using ActorLab.BrowserCluster;
 using ActorLab.Console;
 
@@ -40,9 +41,17 @@ public sealed class AkkaSettingsTests
     [Fact]
     public void All_of_the_banks_own_settings_take_effect() => Assert.Empty(new NodeSettings(Bank.BankSettings.Editable).Ignored);
 
-    [Fact]
-    public void A_secret_in_a_key_that_takes_effect_is_masked() =>
-        Assert.DoesNotContain("tiger", new NodeSettings("""akka.home = "https://bob:tiger@example/" """).ForLink, StringComparison.Ordinal);
+    [Theory]
+    [InlineData("""akka.home = "https://bob:Tiger4711@example/" """)]
+    [InlineData("db.password = Tiger4711\nakka.cluster.roles = [${db.password}]")]
+    public void A_secret_in_a_key_that_takes_effect_is_masked(string text) =>
+        Assert.DoesNotContain("Tiger", new NodeSettings(text).ForLink, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData("downing-provider-class = \"\"", 0)]
+    public void Auto_down_takes_effect_only_without_the_resolver(string provider, int ignored) =>
+        Assert.Equal(ignored, new NodeSettings($"akka.cluster {{ auto-down-unreachable-after = 5s\n{provider} }}").Ignored.Count);
 
     [Theory]
     [InlineData("\uFEFFakka {\r\n cluster.gossip-interval = 2s\r\n}")]
@@ -50,7 +59,7 @@ public sealed class AkkaSettingsTests
     [InlineData("{ \"akka\": {\n \"cluster\": { \"gossip-interval\": \"2s\" } } }")]
     [InlineData("akka.cluster\n{ gossip-interval = 2s } // slower")]
     public void Settings_are_read_as_people_save_them(string text) =>
-        Assert.Equal([new Setting(null, "akka.cluster.gossip-interval", "2s", 2)], new NodeSettings(text).Used);
+        Assert.Equal([new HoconSetting(null, "akka.cluster.gossip-interval", "2s", 2)], new NodeSettings(text).Used);
 
     [Theory]
     [InlineData("akka {\n a = 1", "this { is never closed")]

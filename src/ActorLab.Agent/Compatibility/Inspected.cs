@@ -103,6 +103,8 @@ internal static class Inspected
     public static readonly AkkaMember MovingShards = Row(Sharding, "ShardCoordinator", "_rebalanceInProgress", "ImmutableDictionary`2");
     public static readonly AkkaMember EndedRegions =
         Row(Sharding, "ShardCoordinator", "_regionTerminationInProgress", "ImmutableHashSet`1");
+    public static readonly AkkaMember NeededRegions = Row(Sharding, "ShardCoordinator", "_minMembers", "Int32");
+    public static readonly AkkaMember HadAllRegions = Row(Sharding, "ShardCoordinator", "_allRegionsRegistered", "Boolean");
     public static readonly AkkaMember CoordinatorState = Row(Sharding, "ShardCoordinator", "State", "CoordinatorState");
     public static readonly AkkaMember Allocations =
         Row(Sharding, "ShardCoordinator+CoordinatorState", "Regions", "IImmutableDictionary`2");

@@ -154,7 +154,11 @@ internal sealed record RegionView(string Name, bool IsProxy, int ShardCount, int
 internal sealed record ShardView(string Id, int Entities, string[] Names);
 
 /// <summary>A shard coordinator. Moving shards are being stopped, for a rebalance or because their region shuts down.</summary>
-internal sealed record CoordinatorView(string Region, string[] Moving, Allocation[] Allocations);
+internal sealed record CoordinatorView(string Region, string[] Moving, Allocation[] Allocations)
+{
+    /// <summary>How many regions must register before it places any shard; null once there were enough.</summary>
+    public int? NeededRegions { get; init; }
+}
 
 /// <summary>How many shards a coordinator has given to a node's region, and whether it knows that this region has ended.</summary>
 internal sealed record Allocation(string Node, int Shards, bool HasEnded);

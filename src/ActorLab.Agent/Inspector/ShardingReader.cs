@@ -73,7 +73,10 @@ internal sealed class ShardingReader(Func<Akka.Actor.Address, string> nameOf)
         List<string> ids = moving.IsEmpty ? [] : [.. moving.Keys.Take(MaxShards)];
         ids.Sort(Views.CompareNames);
         var before = Array.Find(earlier, view => view.Region == name);
-        return new CoordinatorView(name, Views.Reuse(before?.Moving, ids), Views.Reuse(before?.Allocations, allocations));
+        return new CoordinatorView(name, Views.Reuse(before?.Moving, ids), Views.Reuse(before?.Allocations, allocations))
+        {
+            NeededRegions = Inspected.HadAllRegions.Peek(coordinator) is false ? Inspected.NeededRegions.Peek(coordinator) as int? : null,
+        };
     }
 
     private ShardView ReadShard(IActorRef shard)

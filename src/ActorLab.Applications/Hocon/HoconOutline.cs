@@ -21,7 +21,6 @@ internal sealed class HoconOutline
     private readonly Dictionary<string, int> _lines = [];
     private readonly List<Substitution> _substitutions = [];
     private readonly bool _mayInclude;
-    private bool _hasIncluded;
     private int _expansions;
 
     /// <exception cref="Console.BadInput">It is not HOCON that Akka reads as it is written.</exception>
@@ -45,6 +44,8 @@ internal sealed class HoconOutline
 
         _substitutions.ForEach(substitution => Expand(substitution, 0));
     }
+
+    public bool HasIncludes { get; private set; }
 
     private int Position => AkkaInternals.HoconPosition.Get<int>(_tokens);
 
@@ -101,7 +102,7 @@ internal sealed class HoconOutline
             {
                 Require(_mayInclude, "these settings cannot include a file, so paste its text here");
                 _tokens.PullInclude();
-                _hasIncluded = true;
+                HasIncludes = true;
                 continue;
             }
 
@@ -214,7 +215,7 @@ internal sealed class HoconOutline
     {
         var (_, target, line) = substitution;
         var shown = $"${{{SafeText.Shorten(target, 100)}}}";
-        if (!_lines.ContainsKey(target) && !_hasIncluded)
+        if (!_lines.ContainsKey(target) && !HasIncludes)
         {
             throw HoconText.Mistake(line, $"{shown} is not set in this text, and Akka.NET looks nowhere else");
         }

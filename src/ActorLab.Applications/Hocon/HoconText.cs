@@ -29,20 +29,6 @@ internal static class HoconText
             : $"{new string('\n', LineAt(text, start) - 1)}{text[(start + CDataStart.Length)..end]}\n";
     }
 
-    /// <exception cref="BadInput">The file cannot be read, or is not HOCON.</exception>
-    public static void RequireReadable(string file)
-    {
-        var text = TextFile.Read(file, 4 * MaxLength);
-        try
-        {
-            _ = new HoconOutline(In(text), mayInclude: true);
-        }
-        catch (BadInput mistake)
-        {
-            throw new BadInput($"{Core.SafeText.Shorten(file, 200)}: {mistake.Message}");
-        }
-    }
-
     public static int LineAt(string text, int index) => text.AsSpan(0, Math.Min(index, text.Length - 1)).Count('\n') + 1;
 
     /// <summary>The page finds the line by how the sentence begins.</summary>

@@ -89,6 +89,7 @@ internal enum AkkaEventKind
     Singleton,
     Shards,
     Restart,
+    Error,
 }
 
 /// <param name="Kind">For its colour on the time line.</param>

@@ -7,23 +7,12 @@ namespace ActorLab.Applications;
 internal sealed class EventWords(Chronicle chronicle)
 {
     private const int MaxShards = 100_000;
-    private const long SeriesGapMicros = 10_000_000;
 
-    private readonly Dictionary<string, string> _namesByAddress = [];
+    private readonly LoggedEvents _logged = new(chronicle);
     private readonly Dictionary<string, string> _shardHomes = [];
-    private readonly Dictionary<string, long> _lastLoggedAt = [];
     private readonly List<(Heard Start, string From)> _moves = [];
 
-    /// <summary>The nodes whose resolver has just announced instability. That is the reason for their next decision.</summary>
-    private readonly HashSet<string> _unstable = [];
-
-    public void LearnNames(GossipView gossip)
-    {
-        foreach (var member in gossip.Members)
-        {
-            _namesByAddress[member.Address] = member.Node;
-        }
-    }
+    public void LearnNames(GossipView gossip) => _logged.LearnNames(gossip);
 
     /// <param name="events">In the order of time.</param>
     public void Tell(List<Heard> events)
@@ -47,7 +36,7 @@ internal sealed class EventWords(Chronicle chronicle)
         switch (told.Kind)
         {
             case NodeEvent.Log:
-                TellLine(heard);
+                _logged.Tell(heard);
                 break;
             case NodeEvent.Member:
                 TellMember(heard);
@@ -125,103 +114,6 @@ internal sealed class EventWords(Chronicle chronicle)
             var clue = new LogClue("stopping singleton actor", $"{path}/", node);
             chronicle.Add(heard, new(AkkaEventKind.Singleton, $"{label} stops", $"{name} stops on {node}."), clue);
         }
-    }
-
-    /// <summary>Akka publishes no event for some things, and only logs them.</summary>
-    private void TellLine(Heard heard)
-    {
-        var (node, line) = (heard.Node, heard.Event.Detail);
-        chronicle.Add(new AkkaLogLine(heard.At, node, heard.Event.Subject, line));
-        if (line.StartsWith("SBR detected instability", StringComparison.Ordinal))
-        {
-            _unstable.Add(node);
-        }
-        else if (line.Contains("Trying to register to coordinator", StringComparison.Ordinal))
-        {
-            TellOfRegistration(heard);
-        }
-        else if (ResolverWords.Between(line, "ClusterSingletonManager state change [", "]") is { Length: > 0 } change)
-        {
-            TellOfHandOver(heard, change.Split(" -> ")[^1]);
-        }
-        else if ((DecisionIn(heard) ?? EventIn(node, line)) is { } words)
-        {
-            chronicle.Add(heard, words, new LogClue(line, Node: node));
-        }
-    }
-
-    /// <summary>A region logs this at each attempt.</summary>
-    private void TellOfRegistration(Heard heard)
-    {
-        var region = $"The region {heard.Event.Detail.Split(':')[0]} on {heard.Node}";
-        TellFirstOfSeries(heard, new(AkkaEventKind.Shards, "no coordinator", $"{region} has no answer from its coordinator."));
-    }
-
-    /// <summary>A phase may be too short for any snapshot. Each manager of a node logs it, and the line does not say which one.</summary>
-    private void TellOfHandOver(Heard heard, string state)
-    {
-        var meaning = state switch
-        {
-            "WasOldest" => "is no longer the oldest, and asks the next one to take its singletons",
-            "BecomingOldest" => "is now the oldest, and waits until the previous one has handed over or is removed",
-            "HandingOver" => "hands over: a singleton must stop there before it starts elsewhere",
-            _ => null,
-        };
-        if (meaning is not null)
-        {
-            TellFirstOfSeries(heard, new(AkkaEventKind.Singleton, $"{heard.Node} {state}", $"{heard.Node} {meaning}."));
-        }
-    }
-
-    private void TellFirstOfSeries(Heard heard, AkkaEvent words)
-    {
-        var isRepeated = _lastLoggedAt.TryGetValue(words.Text, out var last) && heard.At - last < SeriesGapMicros;
-        _lastLoggedAt[words.Text] = heard.At;
-        if (!isRepeated)
-        {
-            chronicle.Add(heard, words, new LogClue(heard.Event.Detail, Node: heard.Node));
-        }
-    }
-
-    private AkkaEvent? DecisionIn(Heard heard)
-    {
-        var decision = ResolverWords.ReadByAddress(
-            heard.Node, heard.At, heard.Event.Detail, address => _namesByAddress.GetValueOrDefault(address, address));
-        if (decision is not { Downed.Count: > 0 })
-        {
-            return null;
-        }
-
-        var reason = _unstable.Remove(heard.Node)
-            ? "The network did not become stable within the time that down-all-when-unstable allows."
-            : ResolverWords.Reason(heard.Resolver?.Strategy ?? "", heard.Resolver?.Role, decision.Name);
-        var downed = Listed(decision.Downed.Select(name => name == heard.Node ? "itself" : name));
-        return new AkkaEvent(AkkaEventKind.Decision, $"{heard.Node} downs {downed}", $"{decision.Sentence}. {reason}".TrimEnd());
-    }
-
-    private static AkkaEvent? EventIn(string node, string line)
-    {
-        if (ResolverWords.Between(line, ": Starting rebalance for shards [", "]") is { Length: > 0 } shards)
-        {
-            var text = $"The coordinator on {node} starts a rebalance: it moves {ShardsOf(line.Split(':')[0], shards.Split(", "))}.";
-            return new AkkaEvent(AkkaEventKind.Shards, "rebalance", text);
-        }
-
-        if (line.Contains("Leader can currently not perform", StringComparison.Ordinal))
-        {
-            var text = $"The leader {node} cannot move members to Up or remove them, because gossip does not converge.";
-            return new AkkaEvent(AkkaEventKind.Leader, $"{node} blocked", text);
-        }
-
-        return line.Contains("and forming a new cluster", StringComparison.Ordinal)
-            ? new AkkaEvent(AkkaEventKind.Member, $"{node} forms a cluster", $"{node} joins itself, and so forms a new cluster.")
-            : null;
-    }
-
-    private static string ShardsOf(string region, string[] shards)
-    {
-        Array.Sort(shards, Views.CompareNames);
-        return $"{(shards.Length == 1 ? "shard" : "shards")} {Listed(shards)} of {region}";
     }
 
     private void NoteShard(Heard start)

@@ -23,6 +23,12 @@ internal static class Phrases
     public static string Counted(long count, string noun) =>
         string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count == 1 ? "" : "s")}");
 
+    public static string ShardsOf(string region, string[] shards)
+    {
+        Array.Sort(shards, Agent.Views.CompareNames);
+        return $"{(shards.Length == 1 ? "shard" : "shards")} {Listed(shards)} of {region}";
+    }
+
     public static string Seconds(long millis) => string.Create(CultureInfo.InvariantCulture, $"{millis / 1000.0:0.#} s");
 
     /// <summary>A countdown in whole seconds.</summary>

@@ -9,7 +9,7 @@ internal static class PlacementSentences
     /// <returns>Null if it runs, and nothing is about to change.</returns>
     public static AkkaSentence? OfSingleton(long now, SingletonFrame singleton, List<ClusterSide> sides)
     {
-        if (singleton is { Phase: SingletonPhase.Running, Next: null } && sides.Count == 1)
+        if (singleton is { Phase: SingletonPhase.Running, Next: null, Buffered: 0 } && sides.Count == 1)
         {
             return null;
         }
@@ -33,7 +33,9 @@ internal static class PlacementSentences
         var wait = sides.Where(side => !side.IsDowned).Select(side => WaitOf(side, singleton)).FirstOrDefault(text => text is not null);
         if (wait is null && singleton.Phase == SingletonPhase.Running)
         {
-            return null;
+            var unfound = $"{name} {state}, but proxies that have not found it buffer {Counted(singleton.Buffered, "message")}. "
+                + "If that lasts, compare their singleton-name and role with the manager's.";
+            return singleton.Buffered > 0 ? new AkkaSentence(AkkaTopic.Singleton, [], unfound) : null;
         }
 
         var buffered = singleton.Buffered > 0 ? $" Proxies buffer {Counted(singleton.Buffered, "message")} for it." : "";
@@ -55,6 +57,10 @@ internal static class PlacementSentences
                 {
                     yield return side.Says(AkkaTopic.Sharding, Unregistered(side, region));
                 }
+                else if (region.Buffered > 0)
+                {
+                    yield return side.Says(AkkaTopic.Sharding, Buffering(side, region.Name));
+                }
             }
 
             foreach (var coordinator in node.Coordinators)
@@ -74,7 +80,8 @@ internal static class PlacementSentences
             .Where(found => found.Manager.Path == singleton.Path).ToList();
         if (managers.Count == 0)
         {
-            return singleton.Homes.Length == 0 ? $"{Listed(side.Names, "has", "have")} no manager that could start it." : null;
+            var lack = $"{Listed(side.Names, "has", "have")} no manager that could start it. Only a node with its role can have one.";
+            return singleton.Homes.Length == 0 ? lack : null;
         }
 
         var (next, waiting) = managers.Find(found => found.Node == singleton.Next);
@@ -84,7 +91,7 @@ internal static class PlacementSentences
             { State: "AcquiringLease" } => $"{next} waits for its lease.",
             { WaitsFor: { } older } => $"{next} takes over when {older} has handed it over, or is removed.",
             { StartsInMillis: { } millis } =>
-                $"{next} takes over {In(millis)}, after the removal margin, which gives a removed node time to stop.",
+                $"{next} takes over {In(millis)} at the latest, after the removal margin, which gives a removed node time to stop.",
             not null => $"{next} is next in line.",
             _ when managers.Exists(found => found.Manager.Runs) => null,
             _ => OldestOf(side, role) switch
@@ -98,6 +105,12 @@ internal static class PlacementSentences
                 var oldest => $"It belongs on {oldest.Node}, the oldest member{WithRole(role)}.",
             },
         };
+    }
+
+    private static string Buffering(ClusterSide side, string region)
+    {
+        var buffered = side.Nodes.SelectMany(node => node.Regions).Where(view => view.Name == region).Sum(view => view.Buffered ?? 0);
+        return $"The regions of {region} buffer {Counted(buffered, "message")} for shards that have no known home, or are starting.";
     }
 
     private static string Unregistered(ClusterSide side, RegionView region)
@@ -120,6 +133,12 @@ internal static class PlacementSentences
 
     private static IEnumerable<string> OfCoordinator(NodeSnapshot node, CoordinatorView coordinator)
     {
+        if (coordinator.NeededRegions is > 1 and var needed && coordinator.Allocations.Length < needed)
+        {
+            yield return $"The coordinator on {node.Node} places no shard of {coordinator.Region} until {needed} regions have registered, "
+                + $"as min-nr-of-members demands of each new coordinator. It has {coordinator.Allocations.Length}.";
+        }
+
         if (coordinator.Moving.Length > 0)
         {
             yield return $"The coordinator on {node.Node} is moving {Counted(coordinator.Moving.Length, "shard")} of {coordinator.Region}. "

@@ -49,6 +49,9 @@ internal sealed class NodeJudges
     /// <inheritdoc cref="MemberViews.EmptiedAt"/>
     public long? EmptiedAt => Locked(() => _views.EmptiedAt);
 
+    /// <inheritdoc cref="SingleInstanceJudge.Caveat"/>
+    public string? InstanceCaveat => Locked(() => _instances.Caveat);
+
     /// <inheritdoc cref="SingleInstanceJudge.HasEntities"/>
     public bool HasEntities => Locked(() => _instances.HasEntities);
 

@@ -36,7 +36,10 @@ internal static class ResolverWords
 
         List<string> downed = [.. addresses.Split(", ", StringSplitOptions.RemoveEmptyEntries).Select(nameOf).Order()];
         var names = string.Join(", ", downed);
-        var count = $"{Between(line, ", [", "] unreachable of")} of {Between(line, "unreachable of [", "]")} members";
+
+        // Akka counts a member that is already Down as unreachable, but not as a member.
+        var lost = int.TryParse(Between(line, ", [", "] unreachable of"), out var unreachable) ? unreachable : int.MaxValue;
+        var count = int.TryParse(Between(line, "unreachable of [", "]"), out var all) && lost < all ? $"{lost} of {all} members" : "others";
         var sentence = name switch
         {
             "" => $"{node} downs {names} by auto-down, whatever the other side does",
@@ -58,6 +61,8 @@ internal static class ResolverWords
             ("lease-majority", _) => "The strategy lease-majority keeps the side that gets the lease.",
             (_, "DownIndirectlyConnected") => "The resolver downs both ends of a broken link, because it cannot tell which is at fault.",
             ("static-quorum", "DownAll") => "The strategy static-quorum keeps no side if there are enough members for two quorums.",
+            (_, "DownAll") when role is not null =>
+                $"The resolver keeps no side if no member has the role {role}, or if it cannot be sure that the other side would give way.",
             (_, "DownAll") => "The resolver keeps no side if it cannot be sure that the other side would give way.",
             ("keep-majority", _) => $"The strategy keep-majority keeps the side with more {members}; the lowest address breaks a tie.",
             ("static-quorum", _) => $"The strategy static-quorum keeps a side that has at least quorum-size {members}.",

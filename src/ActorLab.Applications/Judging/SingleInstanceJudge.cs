@@ -15,7 +15,7 @@ internal sealed record KnownOverlap(string Actor, long From, long To, string Cau
 internal sealed class SingleInstanceJudge
 {
     public const string Name = "One Instance";
-    public const string Claim = "No entity or singleton is alive on two running nodes at once.";
+    public const string Claim = "No entity or singleton is alive on two running nodes at once, unless one was downed during a pause.";
 
     /// <summary>Akka reports an actor's end after it has told its watchers, who may start the next one first.</summary>
     private const long ToleranceMicros = 500_000;
@@ -37,6 +37,11 @@ internal sealed class SingleInstanceJudge
 
     /// <summary>The overlaps that known gaps explain, as of the last <see cref="Judge"/>.</summary>
     public IEnumerable<KnownOverlap> Excused => _excused.Values;
+
+    /// <summary>Says that an actor has run twice without breaking the claim, as of the last <see cref="Judge"/>; else null.</summary>
+    public string? Caveat => _leftovers.Count > 0
+        ? "Actors ran twice after a node was downed during a pause. No resolver can prevent that, so it does not count."
+        : Excused.FirstOrDefault(overlap => overlap.Symptom is not null)?.Cause;
 
     /// <summary>Whether any sharded entity has started.</summary>
     public bool HasEntities { get; private set; }

@@ -58,7 +58,10 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
         var instances = judges.JudgeInstances();
         return
         [
-            new(instances.Name, SingleInstanceJudge.Claim, instances.Verdict, instances.At ?? now, instances.Sentence),
+            new(instances.Name, SingleInstanceJudge.Claim, instances.Verdict, instances.At ?? now, instances.Sentence)
+            {
+                Caveat = instances.Verdict == RunVerdict.Holds ? judges.InstanceCaveat : null,
+            },
             _writes.Verdict(now),
             _cluster.Verdict,
         ];

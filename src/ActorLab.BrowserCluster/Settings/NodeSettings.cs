@@ -10,15 +10,17 @@ namespace ActorLab.BrowserCluster;
 internal sealed class NodeSettings
 {
     private readonly bool _isEdited;
+    private readonly List<HoconSetting> _all;
 
     /// <param name="hocon">Null for the bank's own.</param>
     /// <exception cref="Console.BadInput">The text has a mistake, or Akka refuses a value.</exception>
     public NodeSettings(string? hocon)
     {
         _isEdited = hocon is not null;
-        foreach (var setting in Setting.AllIn(hocon ?? BankSettings.Editable))
+        _all = HoconSetting.AllIn(hocon ?? BankSettings.Editable);
+        foreach (var setting in _all)
         {
-            if (_isEdited && SettingRules.WhyIgnored(setting) is { } ignored)
+            if (_isEdited && SettingRules.WhyIgnored(setting, _all) is { } ignored)
             {
                 Ignored.Add(ignored);
             }
@@ -37,7 +39,7 @@ internal sealed class NodeSettings
         }
     }
 
-    public List<Setting> Used { get; } = [];
+    public List<HoconSetting> Used { get; } = [];
 
     public List<IgnoredSetting> Ignored { get; } = [];
 
@@ -47,21 +49,25 @@ internal sealed class NodeSettings
     /// </summary>
     public string? ForLink => _isEdited ? string.Concat(Used.Select(setting => $"{setting.Key} = {Masked(setting)}\n")) : null;
 
+    /// <summary>A substitution can copy one of these into a key that takes effect.</summary>
+    private Secrets KnownSecrets => field ??=
+        new(_all.SelectMany(setting => SecretSpellings.PartsOf(setting.Path, setting.Value.Trim('"'), byLooksToo: false)));
+
     /// <summary>All that a node's actor system is created with. Unless the reader names others, the first nodes are the seeds.</summary>
     public Config For(string node, IEnumerable<string> firstNodes)
     {
         var seeds = string.Join(", ", firstNodes.Select(seed => $"\"{NodeAddresses.Of(seed)}\""));
-        var own = Setting.ToConfig([new Setting(null, SettingRules.SeedNodes, $"[{seeds}]", 0), .. UsedBy(node)]);
+        var own = HoconSetting.ToConfig([new HoconSetting(null, SettingRules.SeedNodes, $"[{seeds}]", 0), .. UsedBy(node)]);
         return new FlatConfig(SettingRules.OfBrowser).WithFallback(own).WithFallback(SettingRules.OfBank);
     }
 
-    private static string Masked(Setting setting)
+    private string Masked(HoconSetting setting)
     {
-        var isSecret = SecretSpellings.Mentions(setting.Path) || new Secrets([]).Mask(setting.Value) != setting.Value;
+        var isSecret = SecretSpellings.Mentions(setting.Path) || KnownSecrets.Mask(setting.Value) != setting.Value;
         return isSecret ? HoconOutline.Quote(Secrets.Masked) : setting.Value;
     }
 
     /// <summary>The node's own come last, so they win.</summary>
-    private List<Setting> UsedBy(string? node) =>
+    private List<HoconSetting> UsedBy(string? node) =>
         [.. Used.Where(setting => setting.Node is null || setting.Node == node).OrderBy(setting => setting.Node is not null)];
 }

@@ -1,12 +1,12 @@
+using ActorLab.Applications;
 using ActorLab.Bank;
-using ActorLab.Console;
 using Akka.Configuration;
 
 namespace ActorLab.BrowserCluster;
 
 internal enum IgnoredAs
 {
-    /// <summary>Akka knows the key, but a browser cannot follow it.</summary>
+    /// <summary>Akka knows the key, but a browser cannot follow it, or another key wins.</summary>
     Overridden,
 
     /// <summary>It lies in a module that runs here, whose defaults lack it.</summary>
@@ -46,42 +46,30 @@ internal static class SettingRules
         "akka.cluster.client.", "akka.cluster.metrics.", "akka.cluster.discovery.", "akka.http.", "akka.kafka.",
     ];
 
-    /// <summary>The reader chooses the names in these.</summary>
-    private static readonly string[] OpenSections = ["akka.cluster.role.", "akka.coordinated-shutdown.phases."];
-
     public static Config OfBrowser { get; } = ConfigurationFactory.FromResource("browser.hocon", typeof(SettingRules).Assembly);
 
     public static Config OfBank { get; } = BankSettings.Fallback;
 
-    /// <summary>Those of all modules that run here. Only edited settings need them.</summary>
-    public static Config Defaults => field ??= new Agent.FlatConfig(OfBank)
-        .WithFallback(ConfigurationFactory.FromResource<Akka.Cluster.Cluster>("Akka.Cluster.Configuration.Cluster.conf"))
-        .WithFallback(ConfigurationFactory.FromResource<Akka.Remote.RemoteSettings>("Akka.Remote.Configuration.Remote.conf"))
-        .WithFallback(Akka.Persistence.Persistence.DefaultConfig())
-        .WithFallback(ConfigurationFactory.Default());
-
     /// <summary>Returns null if the setting takes effect.</summary>
-    public static IgnoredSetting? WhyIgnored(Setting setting)
+    public static IgnoredSetting? WhyIgnored(HoconSetting setting, List<HoconSetting> all)
     {
         var path = setting.Path;
         if (!Matches(path, ["akka.", "bank."]) || Matches(path, OtherModules))
         {
-            var reason = Defaults.HasPath($"akka.{path}") ? $"Did you mean akka.{path}?" : "No module that runs here reads it.";
+            var reason = AkkaKeys.Defaults.HasPath($"akka.{path}") ? $"Did you mean akka.{path}?" : "No module that runs here reads it.";
             return new(setting.Key, setting.Line, IgnoredAs.Foreign, reason);
         }
 
-        if (WhyOverridden(setting) is { } why)
+        if ((WhyOverridden(setting) ?? WhyOutranked(setting, all)) is { } why)
         {
             return new(setting.Key, setting.Line, IgnoredAs.Overridden, why);
         }
 
-        return IsKnown(path) ? null : new(setting.Key, setting.Line, IgnoredAs.Unknown, Suggestion(path));
+        var isKnown = AkkaKeys.IsKnown(path) || OfBank.GetValue(path)?.IsObject() == false;
+        return isKnown ? null : new(setting.Key, setting.Line, IgnoredAs.Unknown, AkkaKeys.Suggestion(path));
     }
 
-    private static bool IsKnown(string path) => Defaults.GetValue(path)?.IsObject() == false || Matches(path, OpenSections)
-        || Defaults.GetValue(path.Replace(".sharding.distributed-data.", ".distributed-data."))?.IsObject() == false;
-
-    private static string? WhyOverridden(Setting setting)
+    private static string? WhyOverridden(HoconSetting setting)
     {
         if (Overrides.FirstOrDefault(rule => Matches(setting.Path, rule.Patterns)).Reason is { } reason)
         {
@@ -91,7 +79,7 @@ internal static class SettingRules
         if (setting.Path == SeedNodes)
         {
             var own = NodeAddresses.Ports.Keys.Select(node => $"{NodeAddresses.Of(node)}");
-            var hasOthers = Setting.ToConfig([setting]).GetStringList(SeedNodes).Except(own).Any();
+            var hasOthers = HoconSetting.ToConfig([setting]).GetStringList(SeedNodes).Except(own).Any();
             return hasOthers ? $"The nodes here have addresses such as {NodeAddresses.Of("n2")}." : null;
         }
 
@@ -104,6 +92,14 @@ internal static class SettingRules
         return namesType && !HasType(setting.Value.Trim('"')) ? "The page lacks that type, so Akka's default is used." : null;
     }
 
+    private static string? WhyOutranked(HoconSetting setting, List<HoconSetting> all) =>
+        setting is { Path: "akka.cluster.auto-down-unreachable-after", Value: not "off" } && !all.Exists(AllowsAutoDown)
+            ? "Akka ignores it in favour of the resolver, unless downing-provider-class is \"\"."
+            : null;
+
+    private static bool AllowsAutoDown(HoconSetting setting) => setting.Path == "akka.cluster.downing-provider-class"
+        && (setting.Value is "\"\"" or "null" || setting.Value.Contains("AutoDowning", StringComparison.Ordinal));
+
     private static bool HasType(string name)
     {
         try
@@ -114,24 +110,6 @@ internal static class SettingRules
         {
             return false;
         }
-    }
-
-    /// <summary>Looks among the neighbours of the first part that is unknown.</summary>
-    private static string Suggestion(string path)
-    {
-        var section = Defaults.Root;
-        foreach (var name in path.Split('.'))
-        {
-            if (section.GetChildObject(name) is not { } inner)
-            {
-                var nearest = Suggest.Nearest(name, section.GetObject()?.Items.Keys.ToList() ?? []);
-                return nearest is null ? "Akka's default settings have no such key." : $"Did you mean {nearest}?";
-            }
-
-            section = inner;
-        }
-
-        return "In Akka it is a section, and has no value of its own.";
     }
 
     private static bool Matches(string path, string[] patterns) => Array.Exists(patterns, pattern =>

@@ -19,7 +19,11 @@ internal sealed record LiveVerdict(string Name, string Claim, RunVerdict Verdict
     /// <summary>Whether only a start with empty disks lets it be judged again.</summary>
     public bool NeedsFreshStart { get; init; }
 
-    public VerdictFrame ToFrame() => new(Name, Claim, Standing, Sentence, At, FrameJson.NameOf($"{Verdict}"), NeedsFreshStart);
+    /// <inheritdoc cref="VerdictFrame.Caveat"/>
+    public string? Caveat { get; init; }
+
+    public VerdictFrame ToFrame() =>
+        new(Name, Claim, Standing, Sentence, At, FrameJson.NameOf($"{Verdict}"), NeedsFreshStart) { Caveat = Caveat };
 
     /// <summary>A verdict that is too old, or that lacks the turns of a node, no longer says that anything holds.</summary>
     /// <param name="now">In microseconds since the Unix epoch.</param>

@@ -95,6 +95,9 @@ internal sealed record VerdictFrame(
 {
     /// <summary>The start of the sentence, if that names an assumption which the run has broken. A lab leaves it null.</summary>
     public string? Headline { get; init; }
+
+    /// <summary>What has happened and does not count against a property that holds. The page does not fold it away.</summary>
+    public string? Caveat { get; init; }
 }
 
 /// <param name="Rate">Commands a second.</param>

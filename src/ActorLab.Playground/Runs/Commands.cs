@@ -44,7 +44,7 @@ internal static class Commands
             "is for a cluster. Here the page's controls move time, and the stage shows messages and timers.",
         ("live", "actor") => "is for a cluster. Here a click on an actor shows its state.",
         ("cluster" or "actor" or "remote" or "sharding" or "scenario" or "fault" or "trace" or "log" or "lesson", _)
-            or ("node", "stop" or "invite" or "forget")
+            or ("node", "stop" or "starve" or "invite" or "forget")
             or ("live", "link" or "close" or "load" or "break" or "plan")
             or ("clocks", "source" or "compare")
             or ("partition", "flap")

@@ -13,7 +13,7 @@ const IDLE_STATES = ["Start", "Younger", "End"];
 
 /** @type {(manager: import("../run/frames.js").ManagerView, margin: number) => HTMLElement} */
 function singletonChip({ path, state, runs, waitsFor, startsInMillis }, margin) {
-  const wait = startsInMillis === undefined ? waitsFor && `waits for ${waitsFor}` : `starts in ${seconds(startsInMillis)}`;
+  const wait = startsInMillis === undefined ? waitsFor && `waits for ${waitsFor}` : `starts within ${seconds(startsInMillis)}`;
   return make("div", { "class": `singleton ${runs ? "runs" : ""}`, "data-resident": runs && path },
     make("b", {}, `${runs ? "★" : "☆"} ${singletonName(path)}`),
     (state !== "Oldest" || !runs) && ` ${[state, wait].filter(Boolean).join(": ")}`,

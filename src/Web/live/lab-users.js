@@ -48,7 +48,8 @@ export class LabUsers extends HTMLElement {
     this.#rateShownFor = `${name} ${load?.rate}`;
 
     const totals = COUNTS.map(kind => `${number(periods.reduce((sum, period) => sum + period.counts[kind], 0))} ${kind}`).join(", ");
-    say(this.#totals, `${periods.length > 0 ? `${totals} in the last 3 min. ` : ""}${frame.isApplication ? "" : load?.remark ?? ""}`);
+    this.#totals.hidden = frame.isApplication; // They stand under its stage.
+    say(this.#totals, `${periods.length > 0 ? `${totals} in the last 3 min. ` : ""}${load?.remark ?? ""}`);
     this.#charts.hidden = Boolean(time ?? frame.akka) || periods.length === 0;
     update(this.#charts, [name, clock(frame.now), this.clientWidth], () => chartsOf(frame, periods, this.clientWidth));
     update(this.#operations, operations, () => operations.map(({ at, node, command, outcome, answer, millis }) => {

@@ -10,7 +10,7 @@ import { loadSettings } from "./site.js";
 /** Pasted settings may hold passwords, so a draft lasts only as long as its tab. */
 const DRAFT = "actorlab.hocon.1";
 const MAX_LISTED = 100;
-const HEADINGS = { unknown: "Unknown to Akka", overridden: "Overridden by the page", foreign: "Not used here" };
+const HEADINGS = { unknown: "Unknown to Akka", overridden: "Overridden", foreign: "Not used here" };
 const HINT = "Edit these, or paste your own HOCON or App.config. A section such as n2 { akka… } is for one node.";
 
 /** @type {(text?: string) => string | undefined} Stores the draft of this entry of the history if one is given, and returns it. */

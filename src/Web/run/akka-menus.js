@@ -63,8 +63,8 @@ export function openMemberMenu(backend, name, card) {
  * @param {Element} tile
  * @param {(followed: import("../akka/residents.js").Followed) => void} follow
  */
-export function openShardMenu(region, { id, names, entities }, tile, follow) {
+export function openShardMenu(region, { id, names }, tile, follow) {
   openMenu(tile, `Shard ${id}`, ` of ${region}`,
-    make("p", {}, `A shard is a group of entities that move together. Alive in it now: ${entities}.`),
+    make("p", {}, "A shard is a group of entities that move together. An entity starts when a message reaches it."),
     make("div", { class: "buttons" }, names.map(entity => closingButton(`Follow ${entity}`, () => follow({ region, shard: id, entity })))));
 }

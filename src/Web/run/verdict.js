@@ -70,7 +70,9 @@ export class RunVerdict extends HTMLElement {
     const doubts = new Map(verdicts.filter(verdict => verdict.standing === "notJudged").map(doubt => [doubt.sentence, doubt.needsFreshStart]));
     const restart = () => hasRoles && commands.find("scenario", "start")
       && button("Start afresh…", () => this.dispatchEvent(new CustomEvent("restart", { bubbles: true })));
-    update(this.#findings, [broken, ...doubts], () => [
+    const caveats = verdicts.filter(verdict => verdict.caveat).map(({ name, caveat }) => [name, caveat]);
+    update(this.#findings, [broken, caveats, ...doubts], () => [
+      caveats.map(([name, caveat]) => make("p", {}, make("b", {}, `⚠ ${name}: `), caveat)),
       broken.map(({ name, sentence }) => make("p", {}, make("b", {}, `${name}: `), sentence.slice(inHeadline), " ",
         hasRoles && button("Show that moment", () => openDiagram(this.#backend, { property: name }), { class: "primary" }))),
       [...doubts].map(([sentence, needsFreshStart]) => make("p", {}, sentence, " ", needsFreshStart && restart())),

@@ -1,4 +1,3 @@
-using ActorLab.Applications;
 using ActorLab.Core;
 using Akka.Cluster;
 using Akka.Cluster.SBR;
@@ -9,13 +8,13 @@ using Akka.Configuration;
 using Akka.DistributedData;
 using Akka.Remote;
 
-namespace ActorLab.BrowserCluster;
+namespace ActorLab.Applications;
 
 /// <summary>Has Akka read the values before a node starts, so that its refusal gets a line.</summary>
 internal static class SettingValues
 {
     /// <exception cref="Console.BadInput">Akka refuses one of them.</exception>
-    public static void Require(List<Setting> settings)
+    public static void Require(List<HoconSetting> settings)
     {
         if (RefusalOf(settings) is not { } refusal)
         {
@@ -43,11 +42,11 @@ internal static class SettingValues
         throw HoconText.Mistake(wrong.Line, $"{shown} cannot be used ({SafeText.Shorten(refusal, 250).TrimEnd('.')})");
     }
 
-    private static string? RefusalOf(List<Setting> settings)
+    private static string? RefusalOf(List<HoconSetting> settings)
     {
         try
         {
-            Read(new Agent.FlatConfig(Setting.ToConfig(settings).WithFallback(SettingRules.Defaults)));
+            Read(new Agent.FlatConfig(HoconSetting.ToConfig(settings).WithFallback(AkkaKeys.Defaults)));
             return null;
         }
         catch (Exception error) when (error is not OutOfMemoryException)
@@ -59,10 +58,14 @@ internal static class SettingValues
     private static void Read(Config config)
     {
         var section = config.GetConfig("akka.cluster");
-        var cluster = new ClusterSettings(config, Bank.BankSettings.SystemName);
+        var cluster = new ClusterSettings(config, systemName: "any");
+        if (cluster.GossipInterval <= TimeSpan.Zero || cluster.HeartbeatInterval <= TimeSpan.Zero)
+        {
+            throw new ConfigurationException("an interval must be longer than 0");
+        }
+
         _ = new Akka.Actor.Settings(null, config);
         _ = new RemoteSettings(config);
-        _ = Bank.Auditor.CountIn(config);
         _ = new PhiAccrualFailureDetector(cluster.FailureDetectorConfig, null);
         _ = ClusterShardingSettings.Create(section.GetConfig("sharding"), section.GetConfig("singleton"));
         _ = ClusterSingletonProxySettings.Create(section.GetConfig("singleton-proxy"), false);
@@ -89,7 +92,7 @@ internal static class SettingValues
                 _ = resolver.KeepOldestSettings;
                 break;
             case SplitBrainResolverSettings.LeaseMajorityName:
-                throw new ConfigurationException("it needs a lease outside the cluster, which a page does not have");
+                throw new ConfigurationException("it needs a lease outside the cluster, which the bank does not have");
             default:
                 break; // The others have no settings that can be wrong.
         }

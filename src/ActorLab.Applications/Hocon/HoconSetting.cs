@@ -1,24 +1,23 @@
-using ActorLab.Applications;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
 
-namespace ActorLab.BrowserCluster;
+namespace ActorLab.Applications;
 
 /// <summary>One key of the reader's HOCON.</summary>
 /// <param name="Node">The node whose section it stands in, such as <c>n2 { akka... }</c>; null if it is for all.</param>
 /// <param name="Path">Without that section.</param>
 /// <param name="Value">As HOCON, with its substitutions resolved.</param>
 /// <param name="Line">In the reader's text.</param>
-internal sealed record Setting(string? Node, string Path, string Value, int Line)
+internal sealed record HoconSetting(string? Node, string Path, string Value, int Line)
 {
     public string Key => Node is null ? Path : $"{Node}.{Path}";
 
     /// <exception cref="Console.BadInput">It is not HOCON.</exception>
-    public static List<Setting> AllIn(string pasted)
+    public static List<HoconSetting> AllIn(string pasted)
     {
         var text = HoconText.In(pasted);
         var outline = new HoconOutline(text);
-        var settings = new List<Setting>();
+        var settings = new List<HoconSetting>();
         Add("", ConfigurationFactory.ParseString(text).Root);
         return settings;
 
@@ -31,18 +30,18 @@ internal sealed record Setting(string? Node, string Path, string Value, int Line
                     Add(HoconOutline.Join(key, name), inner);
                 }
             }
-            else if (key.Split('.', 2) is [var node, var path] && NodeAddresses.Ports.ContainsKey(node))
+            else if (key.Split('.', 2) is [['n', >= '1' and <= '9'] node, var path])
             {
-                settings.Add(new Setting(node, path, TextOf(value), outline.LineOf(key)));
+                settings.Add(new HoconSetting(node, path, TextOf(value), outline.LineOf(key)));
             }
             else
             {
-                settings.Add(new Setting(null, key, TextOf(value), outline.LineOf(key)));
+                settings.Add(new HoconSetting(null, key, TextOf(value), outline.LineOf(key)));
             }
         }
     }
 
-    public static Config ToConfig(IEnumerable<Setting> settings) =>
+    public static Config ToConfig(IEnumerable<HoconSetting> settings) =>
         ConfigurationFactory.ParseString(string.Concat(settings.Select(setting => $"{setting.Path} = {setting.Value}\n")));
 
     private static string TextOf(HoconValue value)

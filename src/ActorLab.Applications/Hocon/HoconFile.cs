@@ -1,0 +1,34 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Applications;
+
+/// <summary>Checks a file of settings for the bank before any process starts.</summary>
+internal static class HoconFile
+{
+    private const int MaxBytes = 400_000;
+
+    /// <summary>Returns a warning for each unknown key of Akka.Cluster. Only the syntax of a file with includes is checked.</summary>
+    /// <exception cref="BadInput">The file cannot be read, is not HOCON, or has a value that Akka.Cluster refuses.</exception>
+    public static List<string> Check(string file)
+    {
+        var name = SafeText.Shorten(file, 200);
+        var text = TextFile.Read(file, MaxBytes);
+        try
+        {
+            if (new HoconOutline(HoconText.In(text), mayInclude: true).HasIncludes)
+            {
+                return [];
+            }
+
+            var settings = HoconSetting.AllIn(text).FindAll(setting => HoconOutline.IsIn(setting.Key, "akka.cluster"));
+            SettingValues.Require(settings);
+            return settings.FindAll(setting => !AkkaKeys.IsKnown(setting.Path)).ConvertAll(setting =>
+                $"{name}, line {setting.Line}: {SafeText.Shorten(setting.Path, 200)} is unknown. {AkkaKeys.Suggestion(setting.Path)}");
+        }
+        catch (BadInput mistake)
+        {
+            throw new BadInput($"{name}: {mistake.Message}");
+        }
+    }
+}
