@@ -55,10 +55,10 @@ const lookBack = page => page.evaluate(async () => {
   return times;
 });
 
-/** In megabytes: the private memory of all the browser's renderers, which have the page and its worker. */
+/** In megabytes: the private memory of all renderers but the one that draws the browser's own controls. */
 async function memory() {
   const { processInfo } = await (await browser.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
-  return processInfo.filter(({ type }) => type === "renderer")
+  return processInfo.filter(({ type, id }) => type === "renderer" && !readFileSync(`/proc/${id}/cmdline`, "utf8").includes("top-chrome"))
     .reduce((sum, { id }) => sum + readFileSync(`/proc/${id}/status`, "utf8").match(/RssAnon:\s*(\d+)/)[1] * 1024 / 1e6, 0);
 }
 

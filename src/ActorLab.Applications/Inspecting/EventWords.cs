@@ -12,7 +12,13 @@ internal sealed class EventWords(Chronicle chronicle)
     private readonly Dictionary<string, string> _shardHomes = [];
     private readonly List<(Heard Start, string From)> _moves = [];
 
-    public void LearnNames(GossipView gossip) => _logged.LearnNames(gossip);
+    public void LearnNames(GossipView gossip)
+    {
+        foreach (var member in gossip.Members)
+        {
+            _logged.LearnName(member.Address, member.Node);
+        }
+    }
 
     /// <param name="events">In the order of time.</param>
     public void Tell(List<Heard> events)
@@ -82,7 +88,7 @@ internal sealed class EventWords(Chronicle chronicle)
     private void TellMember(Heard heard)
     {
         var (member, status, address) = (heard.Event.Subject, heard.Event.Detail, heard.Event.Address ?? "");
-        _namesByAddress[address] = member;
+        _logged.LearnName(address, member);
         var moved = new LogClue($"moving node [{address}] to [{status}]");
         var marked = new LogClue($"[{address}] as [{status}]");
         var (meaning, clue) = status switch

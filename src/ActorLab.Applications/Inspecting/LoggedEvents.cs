@@ -1,4 +1,3 @@
-using ActorLab.Agent;
 using static ActorLab.Applications.Phrases;
 
 namespace ActorLab.Applications;
@@ -14,13 +13,7 @@ internal sealed class LoggedEvents(Chronicle chronicle)
     /// <summary>The nodes whose resolver has just announced instability. That is the reason for their next decision.</summary>
     private readonly HashSet<string> _unstable = [];
 
-    public void LearnNames(GossipView gossip)
-    {
-        foreach (var member in gossip.Members)
-        {
-            _namesByAddress[member.Address] = member.Node;
-        }
-    }
+    public void LearnName(string address, string node) => _namesByAddress[address] = node;
 
     public void Tell(Heard heard)
     {

@@ -102,7 +102,7 @@ internal static class UpCommand
             return request;
         }
 
-        HoconFile.Check(file).ForEach(warning => System.Console.Error.WriteLine($"Warning: {warning}"));
+        HoconFileCheck.Run(file).ForEach(warning => System.Console.Error.WriteLine($"Warning: {warning}"));
         return request with { Arguments = [.. request.Arguments, file] };
     }
 

@@ -21,13 +21,16 @@ export function meter(share, kind) {
   return bar;
 }
 
+/** @type {(heartbeat: Snapshot["heartbeats"][number], settings: Snapshot["settings"]) => string | false} False unless it is late. */
+const silenceOf = ({ silentMillis }, { heartbeatMillis }) => silentMillis > 1.5 * heartbeatMillis && seconds(silentMillis);
+
 /** @type {(snapshot: Snapshot, member: Snapshot["gossip"]["members"][number]) => HTMLElement} */
 function memberRow({ uid, gossip, heartbeats, settings }, member) {
   const { node, status, isReachable } = member;
   const beat = heartbeats.find(({ peer }) => peer === node);
   const observers = gossip.suspicions.filter(({ subject }) => subject === node).map(({ observer }) => observer);
-  const isLate = beat && beat.silentMillis > 1.5 * settings.heartbeatMillis;
-  const remark = [!isReachable && `unreachable for ${observers.join(", ")}`, isLate && isReachable && `no heartbeat for ${seconds(beat.silentMillis)}`]
+  const silence = beat && silenceOf(beat, settings);
+  const remark = [!isReachable && `unreachable for ${observers.join(", ")}`, silence && isReachable && `no heartbeat for ${silence}`]
     .filter(Boolean).join("; ");
   const classes = `member ${isReachable ? "" : "unreachable"} ${status === "Up" ? "up" : ""}`;
   return make("div", { class: classes, title: remark },
@@ -67,6 +70,10 @@ function joiningLines({ seeds, isAskingSeeds, foundsInMillis }) {
     foundsInMillis !== undefined && make("p", {}, `If none is, it forms its own in ${seconds(foundsInMillis)}.`),
   ];
 }
+
+/** @param {Snapshot} snapshot All that membershipOf shows. In a calm cluster it stays the same from frame to frame. */
+export const membershipIn = ({ uid, gossip, joining, settings, refused, resolver, heartbeats }) =>
+  [uid, gossip, joining, settings, refused, resolver, heartbeats.map(beat => [beat.peer, phiOf(beat), silenceOf(beat, settings)])];
 
 /** @param {Snapshot} snapshot */
 export function membershipOf(snapshot) {

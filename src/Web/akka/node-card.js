@@ -1,7 +1,7 @@
 // One node of an Akka cluster. All on its card is what that node believes. A click on its name raises the event "member".
 import { button, make, say, update } from "../base/dom.js";
 import { counted, shorten } from "../base/words.js";
-import { membershipOf } from "./membership.js";
+import { membershipIn, membershipOf } from "./membership.js";
 import { RegionBox, singletonsOf } from "./residents.js";
 import { selfIn, toneOf } from "./words.js";
 
@@ -54,7 +54,7 @@ export class NodeCard {
     this.element.className = `node ${life} ${isStale ? "stale" : ""}`;
     update(this.#head, [text, badges], () => [make("b", {}, name), " ", make("span", { class: tone }, text), " ",
       badges.map(badge => make("span", { class: `badge ${badge}` }, badge))]);
-    update(this.#membership, [snapshot?.at, snapshot?.gossip, snapshot?.heartbeats], () => snapshot && membershipOf(snapshot));
+    update(this.#membership, snapshot && membershipIn(snapshot), () => snapshot && membershipOf(snapshot));
     update(this.#singletons, [member?.singletons, member?.proxies], () => member && singletonsOf(member));
     say(this.#actors, snapshot && actorsOf(snapshot));
     this.#boxes = new Map(regions.map(region => {

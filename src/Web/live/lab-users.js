@@ -2,9 +2,8 @@
 import { button, make, say, update } from "../base/dom.js";
 import { clock, number } from "../base/words.js";
 import { chartsOf } from "../run/charts.js";
+import { operationOf } from "../run/operation.js";
 
-/** @type {Record<string, string[]>} */
-const OUTCOMES = { ok: ["good", "✓ answered"], failed: ["bad", "✗ refused"], unknown: ["warn", "? unknown"] };
 const COUNTS = /** @type {const} */ (["answered", "refused", "unknown"]);
 
 export class LabUsers extends HTMLElement {
@@ -52,11 +51,7 @@ export class LabUsers extends HTMLElement {
     say(this.#totals, `${periods.length > 0 ? `${totals} in the last 3 min. ` : ""}${load?.remark ?? ""}`);
     this.#charts.hidden = Boolean(time ?? frame.akka) || periods.length === 0;
     update(this.#charts, [name, clock(frame.now), this.clientWidth], () => chartsOf(frame, periods, this.clientWidth));
-    update(this.#operations, operations, () => operations.map(({ at, node, command, outcome, answer, millis }) => {
-      const [tone, word] = OUTCOMES[outcome];
-      return make("li", { title: clock(at) }, make("span", { class: tone }, word), " ", make("b", {}, node), ` ${command}`,
-        make("span", { class: "dim" }, answer && ` → ${answer}`, millis > 0 && ` (${number(millis)} ms)`));
-    }));
+    update(this.#operations, operations, () => operations.map(operation => operationOf(operation, clock(operation.at))));
   }
 
   /** @param {boolean} isOn The delay that an algorithm wants under its load is an ordinary rule, which the user sees and can remove. */

@@ -31,7 +31,8 @@ export class AkkaCluster extends HTMLElement {
     if (!frame?.akka) return;
     this.#users.hidden = !frame.isApplication || (!load && periods.length === 0);
     const width = this.#chart.clientWidth;
-    update(this.#chart, [frame.akka.now, periods.at(-1), width], () => chartsOf(frame, periods, width, { hasLatency: false }));
+    update(this.#chart, [Math.floor(frame.now / 2e6), periods.at(-1), width],
+      () => chartsOf(frame, periods, width, { hasLatency: false }));
     say(this.#totals, load?.remark ?? " ");
     this.#stage.isCompact = !frame.isApplication;
     this.#stage.show(frame.akka, viewOf(frame, scenario).sides);

@@ -1,6 +1,7 @@
 // <akka-story> says what an Akka cluster is waiting for, and what has happened, each event with the line that Akka logged.
 import { button, make, update } from "../base/dom.js";
 import { shorten } from "../base/words.js";
+import { operationOf } from "./operation.js";
 
 /** @typedef {import("./frames.js").AkkaLogLine} LogLine */
 
@@ -13,9 +14,9 @@ const viewpointOf = ({ side, text }) => side.length > 0 && !side.includes(text.r
 
 export class AkkaStory extends HTMLElement {
   #waits = make("div", { "class": "waits scroll", "tabindex": 0, "role": "group", "aria-label": "What the cluster is waiting for" });
-  #toggle = button("Akka's log", () => this.#switchList(), { "aria-pressed": "false" });
+  #tabs = ["Events", "Akka's log", "Requests"].map(name => button(name, () => this.#choose(name)));
   #list = make("ol", { "class": "scroll", "tabindex": 0, "data-empty": "Nothing yet." });
-  #showsLog = false;
+  #chosen = "Events";
   #backend;
 
   /** @param {import("./backend.js").Backend} backend */
@@ -23,13 +24,13 @@ export class AkkaStory extends HTMLElement {
     super();
     this.#backend = backend;
     this.hidden = true;
-    this.append(this.#waits, make("div", { class: "head" }, make("h2", {}, "What happened"), this.#toggle), this.#list);
+    this.append(this.#waits, make("div", { class: "joined" }, this.#tabs), this.#list);
     backend.frames.add(() => this.#show());
   }
 
-  #switchList() {
-    this.#showsLog = !this.#showsLog;
-    this.#toggle.ariaPressed = String(this.#showsLog);
+  /** @param {string} name */
+  #choose(name) {
+    this.#chosen = name;
     this.#show();
   }
 
@@ -39,8 +40,13 @@ export class AkkaStory extends HTMLElement {
     if (!akka) return;
     const { explanation, events, log } = akka;
     /** @type {{at: number, text?: string, kind?: string, log?: LogLine}[]} */
-    const entries = this.#showsLog ? log.map(line => ({ at: line.at, log: line })) : events;
+    const entries = this.#chosen !== "Events" ? log.map(line => ({ at: line.at, log: line })) : events;
     update(this.#waits, explanation, () => explanation.map(sentence => make("p", {}, viewpointOf(sentence), sentence.text)));
+    for (const tab of this.#tabs) tab.ariaCurrent = String(tab.textContent === this.#chosen);
+    if (this.#chosen === "Requests") {
+      const operations = this.#backend.scenario?.operations;
+      return update(this.#list, operations, () => operations?.map(operation => operationOf(operation, this.#backend.nameOf(operation.at))));
+    }
     update(this.#list, entries, () => entries.map(({ at, text, kind, log: line }) => make("li", { class: kind },
       make("span", { class: "dim" }, this.#backend.nameOf(at)), " ", make("span", {}, text),
       line && make("code", { class: `level-${line.level}`, title: line.text }, `${line.node}: ${text ? gistOf(line) : line.text}`))));

@@ -23,7 +23,7 @@
  * @typedef {{node: string, caption: string, leads?: number, trouble?: string, rows: RowFrame[], actors?: ActorFrame[], sent: number,
  *   messages: SampleFrame[], highlights: Highlight[], tallies: LiveTally[], isTraitor: boolean}} PartFrame
  * @typedef {{name: string, claim: string, standing: string, sentence: string, at: number, verdict?: string, needsFreshStart: boolean,
- *   headline?: string}} VerdictFrame
+ *   headline?: string, caveat?: string}} VerdictFrame
  * @typedef {{rate: number, remark?: string}} LoadStatus
  * @typedef {{at: number, node: string, command: string, outcome: "ok" | "failed" | "unknown", answer: string,
  *   millis: number}} LoggedOperation
@@ -64,7 +64,7 @@
  * @typedef {{from: string, number?: number}} SenderFrame
  * @typedef {{now: number, nodes: AkkaNode[], singletons: SingletonFrame[], explanation: AkkaSentence[], events: AkkaEvent[],
  *   log: AkkaLogLine[], entities: EntityStep[]}} AkkaFrame
- * @typedef {{forLink?: string, used: Setting[], ignored: IgnoredSetting[]}} SettingsReport
+ * @typedef {{forLink?: string, used: HoconSetting[], ignored: IgnoredSetting[]}} SettingsReport
  * @typedef {{traceHash: string, requests: RequestTotals, events: AkkaEvent[]}} RunReport
  * @typedef {{name: string, life: string, isStale: boolean, snapshot?: NodeSnapshot}} AkkaNode
  * @typedef {{path: string, phase: "running" | "unknown" | "handingOver" | "takingOver" | "missing" | "duplicated", homes: string[],
@@ -72,11 +72,12 @@
  * @typedef
  *   {{topic: "splitBrain" | "blockedJoin" | "downing" | "detector" | "membership" | "singleton" | "sharding" | "gossip" | "quarantine" | "calm" | "outside",
  *   side: string[], text: string}} AkkaSentence
- * @typedef {{kind: "member" | "unreachable" | "reachable" | "leader" | "decision" | "quarantine" | "singleton" | "shards" | "restart",
+ * @typedef
+ *   {{kind: "member" | "unreachable" | "reachable" | "leader" | "decision" | "quarantine" | "singleton" | "shards" | "restart" | "error",
  *   label: string, text: string, number: number, at: number, seenBy: string[], log?: AkkaLogLine}} AkkaEvent
  * @typedef {{at: number, node: string, level: string, text: string}} AkkaLogLine
  * @typedef {{at: number, node: string, region: string, shard: string, entity: string, kind: string, lastEvent?: number}} EntityStep
- * @typedef {{node?: string, path: string, value: string, line: number, key: string}} Setting
+ * @typedef {{node?: string, path: string, value: string, line: number, key: string}} HoconSetting
  * @typedef {{key: string, line: number, kind: "overridden" | "unknown" | "foreign", reason: string}} IgnoredSetting
  * @typedef {{answered: number, lost: number, outageSeconds: number, summary?: string}} RequestTotals
  * @typedef {{node: string, uid: number, at: number, settings: SettingsView, gossip: GossipView, hasEnded: boolean, joining?: JoinView,
@@ -96,7 +97,7 @@
  * @typedef {{singleton: string, buffered?: number, target?: string}} ProxyView
  * @typedef {{name: string, isProxy: boolean, shardCount: number, entities: number, shards: ShardView[], role?: string,
  *   coordinator?: string, buffered?: number}} RegionView
- * @typedef {{region: string, moving: string[], allocations: Allocation[]}} CoordinatorView
+ * @typedef {{region: string, moving: string[], allocations: Allocation[], neededRegions?: number}} CoordinatorView
  * @typedef {{path: string, queued: number}} MailboxView
  * @typedef {{cursor: number, events: NodeEvent[], entities: EntityStep[]}} NodeNews
  * @typedef {{count: number, role?: string}} MemberMinimum

@@ -4,13 +4,13 @@ using ActorLab.Core;
 namespace ActorLab.Applications;
 
 /// <summary>Checks a file of settings for the bank before any process starts.</summary>
-internal static class HoconFile
+internal static class HoconFileCheck
 {
     private const int MaxBytes = 400_000;
 
     /// <summary>Returns a warning for each unknown key of Akka.Cluster. Only the syntax of a file with includes is checked.</summary>
     /// <exception cref="BadInput">The file cannot be read, is not HOCON, or has a value that Akka.Cluster refuses.</exception>
-    public static List<string> Check(string file)
+    public static List<string> Run(string file)
     {
         var name = SafeText.Shorten(file, 200);
         var text = TextFile.Read(file, MaxBytes);
