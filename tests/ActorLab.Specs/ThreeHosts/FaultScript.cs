@@ -1,4 +1,3 @@
-using ActorLab.Core;
 
 namespace ActorLab.Specs.ThreeHosts;
 

@@ -1,6 +1,5 @@
 using ActorLab.Applications;
 using ActorLab.Specs.Playground;
-using Xunit.Abstractions;
 
 namespace ActorLab.Specs.ThreeHosts;
 
