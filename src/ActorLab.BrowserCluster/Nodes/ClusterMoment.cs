@@ -86,7 +86,8 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         EventFrame mark;
         if (Move != "")
         {
-            mark = EventFrame.OfFault(Number, TimedMove.Parse(Move).Line.Split(' ', 2)[^1]);
+            var line = TimedMove.Parse(Move).Line;
+            mark = EventFrame.OfFault(Number, line.Split(' ', 2) is ["node" or "partition" or "cluster", var rest] ? rest : line);
         }
         else if ((Array.Find(News, told => told.Kind == AkkaEventKind.Decision) ?? News.FirstOrDefault()) is { } told)
         {

@@ -9,7 +9,7 @@ import { seconds, singletonName } from "./words.js";
 /** @typedef {import("../run/frames.js").AkkaFrame} AkkaFrame */
 
 /** In pixels: what a card needs to list its members as a table. */
-const ROOMY_CARD = 235;
+const ROOMY_CARD = 270;
 const MOVE_MS = 900;
 
 /** @type {(singleton: import("../run/frames.js").SingletonFrame, now: number) => unknown} */

@@ -6,7 +6,7 @@ const MAX_PHI = 99;
 export const phiOf = ({ phi }) => phi >= MAX_PHI ? `>${MAX_PHI}` : phi.toFixed(1);
 
 /** @param {number} millis */
-export const seconds = millis => `${Math.ceil(Math.max(0, millis) / 1000)} s`;
+export const seconds = millis => `${Math.ceil(Math.max(0, millis) / 1000)}\u00a0s`;
 
 /** @param {string} path Of a singleton's manager. */
 export const singletonName = path => path.replace(/.*\//, "").replace(/(?<=.)Coordinator$/, " coordinator");

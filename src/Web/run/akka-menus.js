@@ -10,6 +10,9 @@ import { elementsOf, textOf } from "./output.js";
 
 const MAX_ACTORS = 300;
 
+/** @type {(frame: import("./frames.js").Frame, node: string) => boolean} Only the frames of an application tell. */
+export const isStarved = ({ bands }, node) => bands.some(band => band.to === undefined && band.text === `${node} starved`);
+
 /** @type {(headings: string[], rows: unknown[][]) => HTMLElement} */
 const tableOf = (headings, rows) => make("div", { class: "wide", tabindex: 0 }, make("table", {},
   make("tr", {}, headings.map(heading => make("th", {}, heading))), rows.map(row => make("tr", {}, row.map(cell => make("td", {}, cell))))));
@@ -52,9 +55,8 @@ export function openMemberMenu(backend, name, card) {
     life === "running" && commands.find("actor", "hierarchy") && closingButton("Its actors…", () => openActors(backend, name)),
     life === "running" && action("Leave", "cluster", "leave", { node: name }),
     action("Mark as down", "cluster", "down", { node: name }),
-    life !== "down" && (frame?.bands.some(band => band.to === undefined && band.text === `${name} starved`)
-      ? action("Stop starving", "node", "resume", { nodes: name })
-      : action("Starve", "node", "starve", { nodes: name }))));
+    life === "running" && action("Starve", "node", "starve", { nodes: name }),
+    life === "running" && (!frame?.isApplication || isStarved(frame, name)) && action("Stop starving", "node", "resume", { nodes: name })));
 }
 
 /**

@@ -5,6 +5,7 @@ import { ActorStage } from "../stage/stage.js";
 import { viewOf } from "../stage/view.js";
 import { openActorMenu } from "./actor-menu.js";
 import { AkkaCluster } from "./akka-cluster.js";
+import { isStarved } from "./akka-menus.js";
 import { openMessageMenu } from "./message-menu.js";
 
 /** @typedef {import("./backend.js").Backend} Backend */
@@ -71,7 +72,9 @@ export class RunCluster extends HTMLElement {
     this.#revive.disabled = !frame.nodes.some(({ life }) => life === "down" || life === "paused");
     this.#heal.hidden = !commands.find("partition", "heal");
     this.#heal.disabled = frame.cuts.length === 0 && !frame.flaps;
-    update(this.#rules, [frame.rules, frame.flaps, cuts], () => [
+    const starved = frame.nodes.map(node => node.name).filter(name => isStarved(frame, name));
+    update(this.#rules, [frame.rules, frame.flaps, cuts, starved], () => [
+      starved.map(nodes => button(`${nodes} is starved ✕`, () => this.#run("node", "resume", { nodes }))),
       frame.flaps && button("links are flapping ✕", () => this.#run("partition", "heal")),
       cuts.map(links => button(`${links.replace(">", " → ")} is cut ✕`, () => this.#run("partition", "heal", { links }))),
       frame.rules.map(({ id, text }) => button(`${shorten(text, 64)} ✕`, () => this.#run("link", "clear", { id }), { title: `Remove ${text}` })),

@@ -1,4 +1,3 @@
-
 namespace ActorLab.Specs.ThreeHosts;
 
 /// <summary>Faults for the bank, and what Akka must make of them on every host.</summary>
