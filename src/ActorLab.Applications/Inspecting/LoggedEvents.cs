@@ -17,6 +17,8 @@ internal sealed class LoggedEvents(Chronicle chronicle)
 
     public void Tell(Heard heard)
     {
+        // Akka logs the messages of the application's exceptions, and a link that only watches gets these lines too.
+        heard = heard with { Event = heard.Event with { Detail = Lab.Secrets.Hide(heard.Event.Detail) } };
         var (node, line) = (heard.Node, heard.Event.Detail);
         chronicle.Add(new AkkaLogLine(heard.At, node, heard.Event.Subject, line));
         if (line.StartsWith("SBR detected instability", StringComparison.Ordinal))

@@ -29,6 +29,13 @@ internal sealed class MemberDeparture(Supervisor supervisor, NodeSurvey survey, 
         var end = await supervisor.LetEnd(node, () => client.Leave(node, stopped)).ConfigureAwait(false);
         if (!await Ends(end, LeaveLimit, stopped).ConfigureAwait(false))
         {
+            var others = (await survey.Statuses(stopped).ConfigureAwait(false))
+                .Where(other => other.Node.Name != node).SelectMany(other => other.Answer?.Members ?? []).ToList();
+            if (others.Count > 0 && others.TrueForAll(member => member.Node != node))
+            {
+                throw new CommandFailed($"{node} is no longer a member, but its process goes on: node stop {node} ends it.");
+            }
+
             throw new CommandFailed(
                 $"{node} did not leave within {Durations.Format(LeaveLimit)}: it can when all other members reach each other, see cluster status. "
                 + "It will leave then, and its process will exit.");

@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 using ActorLab.Applications;
 using ActorLab.Bank;
 using ActorLab.Cluster;
-using ActorLab.Lab;
 using ActorLab.Specs.Applications;
 using ActorLab.Specs.Playground;
 using ActorLab.Specs.Processes;

@@ -40,6 +40,18 @@ public sealed class ClusterWatchTests
         Next(0, Node(1, Member(1)) with { Regions = [new("carts", true, 0, 0, []) { Role = "back", Buffered = 2 }] }).Explanation[0].Text);
 
     [Fact]
+    public void A_cluster_whose_members_agree_is_not_calm_while_messages_are_buffered()
+    {
+        var region = new RegionView("carts", false, 0, 0, []) { Coordinator = "n1", Buffered = 2 };
+        var coordinator = new CoordinatorView("carts", [], [new("n1", 0, HasEnded: false)]) { NeededRegions = 3 };
+
+        var node = Home(1, 0) with { Regions = [region], Coordinators = [coordinator], Proxies = [new(Tickets, 5)] };
+        var sentences = Next(0, node).Explanation;
+
+        Assert.Matches("not found it buffer 5 .* carts buffer 2 .* until 3 regions", string.Join(' ', sentences.Select(said => said.Text)));
+    }
+
+    [Fact]
     public void An_old_snapshot_is_no_evidence_of_calm()
     {
         Assert.Equal(AkkaTopic.Calm, Next(0, Node(1, Member(1))).Explanation[0].Topic);
