@@ -17,8 +17,8 @@ internal sealed record AkkaFrame(
 /// <param name="Name">Of the process.</param>
 /// <param name="Life">As in <see cref="Core.NodeFrame"/>.</param>
 /// <param name="IsStale">Whether it is paused or does not answer, so that its snapshot shows the past.</param>
-/// <param name="Snapshot">Null while the process is down, and before its first answer.</param>
-internal sealed record AkkaNode(string Name, string Life, bool IsStale, NodeSnapshot? Snapshot);
+/// <param name="View">Null while the process is down, and before its first answer.</param>
+internal sealed record AkkaNode(string Name, string Life, bool IsStale, NodeSnapshot? View);
 
 internal enum SingletonPhase
 {

@@ -69,7 +69,7 @@ internal static class ClusterExplanation
     {
         if (sides.Count == 0)
         {
-            var isOver = Array.TrueForAll(nodes, node => node.Life == "down" || node.Snapshot?.HasEnded == true);
+            var isOver = Array.TrueForAll(nodes, node => node.Life == "down" || node.View?.HasEnded == true);
             return new AkkaSentence(
                 AkkaTopic.Membership, [], isOver ? "There is no cluster: all nodes have ended." : "No member of a cluster answers.");
         }

@@ -24,7 +24,7 @@ internal sealed class ClusterSide(List<NodeSnapshot> nodes)
         var groups = new List<List<NodeSnapshot>>();
         foreach (var node in all)
         {
-            if (node is not { IsStale: false, Snapshot: { Gossip.Members.Length: > 0 } snapshot })
+            if (node is not { IsStale: false, View: { Gossip.Members.Length: > 0 } snapshot })
             {
                 continue;
             }

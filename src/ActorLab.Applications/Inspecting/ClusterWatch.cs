@@ -70,7 +70,7 @@ internal sealed class ClusterWatch
 
         // The quickest answer so far says most about the difference between the two clocks.
         node.Offset = ClockOffset?.Invoke(process) ?? Math.Min(node.Offset, now - snapshot.At);
-        node.Snapshot = snapshot with { At = snapshot.At + node.Offset, News = null };
+        node.View = snapshot with { At = snapshot.At + node.Offset, News = null };
         _words.LearnNames(snapshot.Gossip);
         if (snapshot.Resolver is not null)
         {
@@ -89,13 +89,13 @@ internal sealed class ClusterWatch
     private AkkaNode NodeOf(long now, NodeFrame process)
     {
         var node = _nodes.GetValueOrDefault(process.Name);
-        if (process.Life == "down" || (process.Life == "starting" && node?.Snapshot?.At <= _last?.Now))
+        if (process.Life == "down" || (process.Life == "starting" && node?.View?.At <= _last?.Now))
         {
-            node?.Snapshot = null;
+            node?.View = null;
         }
 
-        var isStale = process.Life is "paused" or "silent" || now - node?.Snapshot?.At > StaleAfterMicros;
-        return new AkkaNode(process.Name, process.Life, isStale, node?.Snapshot);
+        var isStale = process.Life is "paused" or "silent" || now - node?.View?.At > StaleAfterMicros;
+        return new AkkaNode(process.Name, process.Life, isStale, node?.View);
     }
 
     /// <summary>One incarnation of a node.</summary>
@@ -107,7 +107,7 @@ internal sealed class ClusterWatch
 
         public long Offset { get; set; } = long.MaxValue;
 
-        public NodeSnapshot? Snapshot { get; set; }
+        public NodeSnapshot? View { get; set; }
 
         /// <summary>Kept, since a resolver that has downed its own node is gone by the next snapshot.</summary>
         public ResolverView? Resolver { get; set; }

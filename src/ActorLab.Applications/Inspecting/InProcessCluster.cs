@@ -30,7 +30,7 @@ internal sealed class InProcessCluster(Func<AkkaFrame> frame, Func<string, AkkaV
 
     private List<string> Answering()
     {
-        List<string> names = [.. frame().Nodes.Where(node => node is { IsStale: false, Snapshot: not null }).Select(node => node.Name)];
+        List<string> names = [.. frame().Nodes.Where(node => node is { IsStale: false, View: not null }).Select(node => node.Name)];
         return names.Count > 0 ? names : throw new CommandFailed("No node answers.");
     }
 

@@ -40,7 +40,7 @@ internal static class MembershipSentences
             return new AkkaSentence(AkkaTopic.Outside, [name], $"{name} {state}, so its own view is unknown.");
         }
 
-        return process.Snapshot switch
+        return process.View switch
         {
             null when process.Life == "starting" => new(AkkaTopic.Membership, [name], $"{name} is starting."),
             null when process.Life == "running" => new(AkkaTopic.Membership, [name], $"The first report of {name} has not arrived yet."),

@@ -22,12 +22,12 @@ internal sealed class SingletonTracker
 
         foreach (var node in nodes)
         {
-            foreach (var manager in node.Snapshot?.Singletons ?? [])
+            foreach (var manager in node.View?.Singletons ?? [])
             {
                 Find(manager.Path).Managers.Add(new Manager(node, manager));
             }
 
-            foreach (var proxy in node.Snapshot?.Proxies ?? [])
+            foreach (var proxy in node.View?.Proxies ?? [])
             {
                 var singleton = Find(proxy.Singleton);
                 singleton.Buffered = (singleton.Buffered ?? 0) + (proxy.Buffered ?? 0);
@@ -35,7 +35,7 @@ internal sealed class SingletonTracker
         }
 
         _singletons.RemoveAll(singleton => singleton.Managers.Count == 0 && singleton.Buffered is null);
-        var isAnyUnread = Array.Exists(nodes, node => node is { Snapshot: null, Life: not ("down" or "starting") });
+        var isAnyUnread = Array.Exists(nodes, node => node is { View: null, Life: not ("down" or "starting") });
         return _singletons.ConvertAll(singleton => singleton.Conclude(now, isAnyUnread));
     }
 
@@ -120,6 +120,6 @@ internal sealed class SingletonTracker
 
         /// <summary>Snapshots are not simultaneous, so a clean hand-over can lie between two of them.</summary>
         private bool WasSeenSinceLastStart(Manager manager) =>
-            _startedAt is null || manager.Node.Snapshot?.At > _startedAt + ClockSlackMicros;
+            _startedAt is null || manager.Node.View?.At > _startedAt + ClockSlackMicros;
     }
 }

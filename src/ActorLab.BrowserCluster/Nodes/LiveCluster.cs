@@ -118,7 +118,7 @@ internal sealed class LiveCluster
     };
 
     private static SeenCluster ViewOf(AkkaNode node) => new(
-        node.Name, node.Snapshot?.Gossip.Members.Select(member => new SeenMember(member.Node, member.Status, member.IsReachable)).ToList());
+        node.Name, node.View?.Gossip.Members.Select(member => new SeenMember(member.Node, member.Status, member.IsReachable)).ToList());
 
     private void TakeSnapshot(RunningNode node)
     {

@@ -10,7 +10,7 @@ internal static class AppParts
     private const int MaxCells = 40;
 
     public static Cached<PartFrame>[] Of(AkkaFrame? akka) =>
-        [.. (akka?.Nodes ?? []).Where(node => node.Snapshot is not null).Select(node => PartOf(node.Name, node.Snapshot!))];
+        [.. (akka?.Nodes ?? []).Where(node => node.View is not null).Select(node => PartOf(node.Name, node.View!))];
 
     private static PartFrame PartOf(string node, NodeSnapshot snapshot)
     {

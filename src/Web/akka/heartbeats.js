@@ -24,15 +24,15 @@ export class Heartbeats {
     const inOneRow = places.every(place => Math.abs(place.top - places[0].top) < 1) ? places : [];
     /** @type {Map<string, {d: string, class: string | false}>} */
     const arcs = new Map();
-    for (const { name, snapshot, isStale } of nodes) {
-      if (!snapshot || isStale) continue;
-      for (const { peer, silentMillis, phi } of snapshot.heartbeats) {
+    for (const { name, view, isStale } of nodes) {
+      if (!view || isStale) continue;
+      for (const { peer, silentMillis, phi } of view.heartbeats) {
         const [from, to] = [peer, name].map(node => inOneRow.find(place => place.node === node));
         if (!from || !to) continue;
         const d = arcOf(from, to, width);
         const pair = [peer, name].sort().join();
-        arcs.set(pair, { d, class: arcs.get(pair)?.class || (phi >= snapshot.settings.threshold && "suspected") });
-        this.#hear(`${name} ${peer}`, snapshot.at / 1000 - silentMillis, d);
+        arcs.set(pair, { d, class: arcs.get(pair)?.class || (phi >= view.settings.threshold && "suspected") });
+        this.#hear(`${name} ${peer}`, view.at / 1000 - silentMillis, d);
       }
     }
     update(this.#arcs, [...arcs], () => [...arcs.values()].map(arc => draw("path", arc)));

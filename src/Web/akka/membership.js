@@ -24,7 +24,7 @@ export function meter(share, kind) {
 /** @type {(heartbeat: Snapshot["heartbeats"][number], settings: Snapshot["settings"]) => string | false} False unless it is late. */
 const silenceOf = ({ silentMillis }, { heartbeatMillis }) => silentMillis > 1.5 * heartbeatMillis && seconds(silentMillis);
 
-/** @type {(snapshot: Snapshot, member: Snapshot["gossip"]["members"][number]) => HTMLElement} */
+/** @type {(view: Snapshot, member: Snapshot["gossip"]["members"][number]) => HTMLElement} */
 function memberRow({ uid, gossip, heartbeats, settings }, member) {
   const { node, status, isReachable } = member;
   const beat = heartbeats.find(({ peer }) => peer === node);
@@ -43,7 +43,7 @@ function memberRow({ uid, gossip, heartbeats, settings }, member) {
     remark && make("span", { class: `remark ${isReachable ? "warn" : "bad"}` }, remark));
 }
 
-/** @param {Snapshot} snapshot */
+/** @param {Snapshot} view */
 function gossipLine({ gossip: { hasConverged, blockers, version } }) {
   if (hasConverged === undefined) return undefined;
   const lost = blockers.filter(blocker => blocker.isUnreachable);
@@ -52,7 +52,7 @@ function gossipLine({ gossip: { hasConverged, blockers, version } }) {
   return make("p", { class: hasConverged ? "good" : "warn", title: `Version ${version}` }, hasConverged ? "● gossip has converged" : waiting);
 }
 
-/** @param {Snapshot} snapshot Only the resolver of each side's leader acts. */
+/** @param {Snapshot} view Only the resolver of each side's leader acts. */
 function resolverBox({ resolver }) {
   if (!resolver?.isResponsible || resolver.decidesInMillis === undefined) return undefined;
   const { strategy, decidesInMillis, stableAfterMillis, wouldDecide, downsAllInMillis = Infinity } = resolver;
@@ -71,13 +71,13 @@ function joiningLines({ seeds, isAskingSeeds, foundsInMillis }) {
   ];
 }
 
-/** @param {Snapshot} snapshot All that membershipOf shows. In a calm cluster it stays the same from frame to frame. */
+/** @param {Snapshot} view All that membershipOf shows. In a calm cluster it stays the same from frame to frame. */
 export const membershipIn = ({ uid, gossip, joining, settings, refused, resolver, heartbeats }) =>
   [uid, gossip, joining, settings, refused, resolver, heartbeats.map(beat => [beat.peer, phiOf(beat), silenceOf(beat, settings)])];
 
-/** @param {Snapshot} snapshot */
-export function membershipOf(snapshot) {
-  const { gossip, joining, settings, refused } = snapshot;
+/** @param {Snapshot} view */
+export function membershipOf(view) {
+  const { gossip, joining, settings, refused } = view;
   const quarantined = refused.filter(peer => peer.quarantinedUid !== undefined).map(({ peer }) => peer);
   if (gossip.members.length === 0) return joining && joiningLines(joining);
   return [
@@ -85,8 +85,8 @@ export function membershipOf(snapshot) {
       make("div", { class: "member heading dim" }, make("span", {}, "its view"),
         make("span", { title: "Whether that member is known to have seen the newest gossip" }, "seen"),
         make("span", { title: "How suspicious the silence since its last heartbeat is" }, `phi, limit ${settings.threshold}`)),
-      gossip.members.map(member => memberRow(snapshot, member))),
-    gossipLine(snapshot), resolverBox(snapshot),
+      gossip.members.map(member => memberRow(view, member))),
+    gossipLine(view), resolverBox(view),
     quarantined.length > 0 && make("p", { class: "dim" }, `has quarantined a process of ${quarantined.join(", ")}`),
   ];
 }

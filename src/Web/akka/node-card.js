@@ -8,14 +8,14 @@ import { selfIn, toneOf } from "./words.js";
 /** @typedef {import("../run/frames.js").AkkaNode} AkkaNode */
 
 /** @param {AkkaNode} node */
-function standingOf({ life, snapshot }) {
+function standingOf({ life, view }) {
   if (life === "down") return { text: "not running", tone: "dim" };
-  if (life !== "running" || !snapshot) return { text: life, tone: "warn" };
-  const status = selfIn(snapshot)?.status ?? (snapshot.hasEnded ? "shutting down" : "not a member");
+  if (life !== "running" || !view) return { text: life, tone: "warn" };
+  const status = selfIn(view)?.status ?? (view.hasEnded ? "shutting down" : "not a member");
   return { text: status, tone: toneOf(status) };
 }
 
-/** @param {import("../run/frames.js").NodeSnapshot} snapshot */
+/** @param {import("../run/frames.js").NodeSnapshot} view */
 const actorsOf = ({ restarts, deadLetters, mailboxes: [fullest] }) => [
   restarts && counted(restarts, "restart"), deadLetters && counted(deadLetters, "dead letter"),
   fullest?.queued > 1 && `${fullest.queued} wait for ${shorten(fullest.path.replace(/.*\//, ""), 24)}`,
@@ -46,17 +46,17 @@ export class NodeCard {
    * @param {import("./residents.js").Followed} [followed]
    */
   show(node, coordinators, followed) {
-    const { name, life, isStale, snapshot } = node;
+    const { name, life, isStale, view } = node;
     const { text, tone } = standingOf(node);
-    const badges = [snapshot?.gossip.leader === name && "leader", snapshot?.gossip.oldest === name && "oldest"].filter(Boolean);
-    const member = selfIn(snapshot) && snapshot;
+    const badges = [view?.gossip.leader === name && "leader", view?.gossip.oldest === name && "oldest"].filter(Boolean);
+    const member = selfIn(view) && view;
     const regions = member?.regions ?? [];
     this.element.className = `node ${life} ${isStale ? "stale" : ""}`;
     update(this.#head, [text, badges], () => [make("b", {}, name), " ", make("span", { class: tone }, text), " ",
       badges.map(badge => make("span", { class: `badge ${badge}` }, badge))]);
-    update(this.#membership, snapshot && membershipIn(snapshot), () => snapshot && membershipOf(snapshot));
+    update(this.#membership, view && membershipIn(view), () => view && membershipOf(view));
     update(this.#singletons, [member?.singletons, member?.proxies], () => member && singletonsOf(member));
-    say(this.#actors, snapshot && actorsOf(snapshot));
+    say(this.#actors, view && actorsOf(view));
     this.#boxes = new Map(regions.map(region => {
       const key = `${region.name} ${region.isProxy}`;
       const box = this.#boxes.get(key) ?? new RegionBox();

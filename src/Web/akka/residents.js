@@ -20,7 +20,7 @@ function singletonChip({ path, state, runs, waitsFor, startsInMillis }, margin) 
     startsInMillis !== undefined && meter(startsInMillis / margin, "warn"));
 }
 
-/** @param {Snapshot} snapshot */
+/** @param {Snapshot} view */
 export function singletonsOf({ singletons, proxies, settings }) {
   return [
     singletons.filter(({ runs, state }) => runs || !IDLE_STATES.includes(state))

@@ -55,7 +55,7 @@ export class AkkaStage extends HTMLElement {
   redraw() {
     if (!this.#shown) return;
     const { akka: { nodes, singletons, now }, sides } = this.#shown;
-    const coordinators = nodes.flatMap(node => node.snapshot?.coordinators ?? []);
+    const coordinators = nodes.flatMap(node => node.view?.coordinators ?? []);
     const width = this.offsetWidth;
     this.#cards = new Map(nodes.map(({ name }) => [name, this.#cards.get(name) ?? new NodeCard(name)]));
     for (const node of nodes) this.#cards.get(node.name)?.show(node, coordinators, this.followed);

@@ -14,5 +14,5 @@ export const singletonName = path => path.replace(/.*\//, "").replace(/(?<=.)Coo
 /** @param {string} status Of a member. */
 export const toneOf = status => ({ Up: "good", Down: "bad", Removed: "bad" })[status] ?? "warn";
 
-/** @param {import("../run/frames.js").NodeSnapshot} [snapshot] The node's own member, once it has joined. */
-export const selfIn = snapshot => snapshot?.gossip.members.find(member => member.uid === snapshot.uid);
+/** @param {import("../run/frames.js").NodeSnapshot} [view] The node's own member, once it has joined. */
+export const selfIn = view => view?.gossip.members.find(member => member.uid === view.uid);

@@ -38,8 +38,8 @@ class Side {
   get isCountingDown() {
     const { nodes = [], explanation = [] } = this.backend.frame?.akka ?? {};
     return explanation.some(({ topic }) => topic === "detector") || explanation[0]?.topic === "sharding"
-      || nodes.some(({ isStale, snapshot }) =>
-        !isStale && (snapshot?.resolver?.decidesInMillis || snapshot?.singletons.some(manager => manager.startsInMillis)));
+      || nodes.some(({ isStale, view }) =>
+        !isStale && (view?.resolver?.decidesInMillis || view?.singletons.some(manager => manager.startsInMillis)));
   }
 
   /** @param {string[]} moves */

@@ -39,7 +39,7 @@ function openActors({ commands }, node) {
   showTree("/user");
 }
 
-/** @param {import("./frames.js").NodeSnapshot} snapshot */
+/** @param {import("./frames.js").NodeSnapshot} view */
 const membersOf = ({ gossip, heartbeats }) => gossip.members.length > 0 && tableOf(["member", "incarnation", "roles", "version", "phi"],
   gossip.members.map(({ node, status, uid, roles, version }) =>
     [`${node} ${status}`, uid, roles.join(", "), version, heartbeats.filter(({ peer }) => peer === node).map(phiOf)]));
@@ -47,11 +47,11 @@ const membersOf = ({ gossip, heartbeats }) => gossip.members.length > 0 && table
 /** @type {(backend: Backend, name: string, card: Element) => void} */
 export function openMemberMenu(backend, name, card) {
   const { commands, frame } = backend;
-  const { snapshot, life } = frame?.akka?.nodes.find(node => node.name === name) ?? {};
+  const { view, life } = frame?.akka?.nodes.find(node => node.name === name) ?? {};
   /** @type {(label: string, palette: string, command: string, values: import("./commands.js").Values) => unknown} */
   const action = (label, palette, command, values) =>
     commands.find(palette, command) && closingButton(label, () => commands.run(palette, command, values));
-  openActorMenu(backend, `${name}/`, card, snapshot && membersOf(snapshot), make("div", { class: "buttons" },
+  openActorMenu(backend, `${name}/`, card, view && membersOf(view), make("div", { class: "buttons" },
     life === "running" && commands.find("actor", "hierarchy") && closingButton("Its actors…", () => openActors(backend, name)),
     life === "running" && action("Leave", "cluster", "leave", { node: name }),
     action("Mark as down", "cluster", "down", { node: name }),

@@ -95,7 +95,7 @@ export class RunCluster extends HTMLElement {
 
   /** @returns {string | undefined} The first running node that is the oldest member of its own cluster. */
   #oldest() {
-    return this.#backend.frame?.akka?.nodes.find(({ name, snapshot }) => snapshot?.gossip.oldest === name)?.name;
+    return this.#backend.frame?.akka?.nodes.find(({ name, view }) => view?.gossip.oldest === name)?.name;
   }
 
   #startAll() {

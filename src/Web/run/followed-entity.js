@@ -41,7 +41,7 @@ export class FollowedEntity {
     const { followed } = this.#stage;
     const { akka, play, now = 0 } = this.#backend.frame ?? {};
     if (!followed || !akka) return update(this.element, undefined, () => undefined);
-    const homes = akka.nodes.flatMap(({ name, snapshot }) => snapshot?.regions.filter(region => region.name === followed.region)
+    const homes = akka.nodes.flatMap(({ name, view }) => view?.regions.filter(region => region.name === followed.region)
       .flatMap(region => region.shards).filter(shard => shard.id === followed.shard).map(({ entities }) => ({ name, entities })) ?? []);
     const where = homes.map(home => home.name).join(" and ") || "no node";
     const steps = [...this.#steps].filter(([, at]) => at <= now).map(([step]) => step).slice(-MAX_STEPS);

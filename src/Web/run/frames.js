@@ -66,7 +66,7 @@
  *   log: AkkaLogLine[], entities: EntityStep[]}} AkkaFrame
  * @typedef {{forLink?: string, used: HoconSetting[], ignored: IgnoredSetting[]}} SettingsReport
  * @typedef {{traceHash: string, requests: RequestTotals, events: AkkaEvent[]}} RunReport
- * @typedef {{name: string, life: string, isStale: boolean, snapshot?: NodeSnapshot}} AkkaNode
+ * @typedef {{name: string, life: string, isStale: boolean, view?: NodeSnapshot}} AkkaNode
  * @typedef {{path: string, phase: "running" | "unknown" | "handingOver" | "takingOver" | "missing" | "duplicated", homes: string[],
  *   buffered: number, next?: string, missingSince?: number, lastGapMillis?: number}} SingletonFrame
  * @typedef

@@ -20,7 +20,7 @@ public sealed class InspectorSpecs
         await bank.Isolate(oldest);
         await bank.Explains("has had no heartbeat from n1");
         var split = await bank.Explains("its resolver (keep-majority) downs the other side in");
-        Assert.Contains(split.Nodes, node => node.Snapshot!.Gossip.Blockers.Contains(new("n1", IsUnreachable: true)));
+        Assert.Contains(split.Nodes, node => node.View!.Gossip.Blockers.Contains(new("n1", IsUnreachable: true)));
         await bank.Explains("after the removal margin");
         var healed = await bank.Explains("both members are Up");
 

@@ -31,7 +31,7 @@ internal static class ScriptHosts
         var decisions = report["events"]!.AsArray().Where(told => (string?)told!["kind"] == "decision")
             .Select(told => ($"{told!["text"]}", ((long)told["at"]! / 1e6) - FirstFaultInBrowser.TotalSeconds));
         var living = frame["akka"]!["nodes"]!.AsArray().Where(node => (string?)node!["life"] != "down");
-        return new ScriptOutcome("browser", decisions, living.Select(node => node!["snapshot"]!["gossip"]!["members"]!.AsArray()));
+        return new ScriptOutcome("browser", decisions, living.Select(node => node!["view"]!["gossip"]!["members"]!.AsArray()));
     }
 
     public static Task<WorkerLauncher> SimulatorFor(FaultScript script) => WorkerLauncher.Prepare(

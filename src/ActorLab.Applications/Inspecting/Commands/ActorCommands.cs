@@ -43,7 +43,7 @@ internal sealed class ActorCommands(IInspectedCluster cluster)
 
         var named = c.NodeOrNull("node");
         var frame = await cluster.Look(stopped).ConfigureAwait(false);
-        var answering = frame.Nodes.Where(node => node is { IsStale: false, Snapshot: not null }).Select(node => node.Name);
+        var answering = frame.Nodes.Where(node => node is { IsStale: false, View: not null }).Select(node => node.Name);
         foreach (var node in named is null ? answering : [named])
         {
             if (await cluster.Crash(node, path, stopped).ConfigureAwait(false))

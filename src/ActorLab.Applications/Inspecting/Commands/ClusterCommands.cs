@@ -48,7 +48,7 @@ internal sealed class ClusterCommands(IInspectedCluster cluster)
     /// <exception cref="CommandFailed">No node answers.</exception>
     public static List<NodeSnapshot> Answering(AkkaFrame frame)
     {
-        List<NodeSnapshot> snapshots = [.. frame.Nodes.Where(node => !node.IsStale).Select(node => node.Snapshot).OfType<NodeSnapshot>()];
+        List<NodeSnapshot> snapshots = [.. frame.Nodes.Where(node => !node.IsStale).Select(node => node.View).OfType<NodeSnapshot>()];
         return snapshots.Count > 0 ? snapshots : throw new CommandFailed("No node answers. node list shows their processes.");
     }
 

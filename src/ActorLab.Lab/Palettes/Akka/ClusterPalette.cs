@@ -38,7 +38,7 @@ internal sealed class ClusterPalette(NodeSurvey survey, LabInspector inspector, 
     /// <summary>Akka calls a node Removed also before it has joined.</summary>
     private static string MembershipOf(NodeStatus status, AkkaFrame? frame)
     {
-        var hasEnded = frame?.Nodes.FirstOrDefault(node => node.Name == status.Node)?.Snapshot?.HasEnded;
+        var hasEnded = frame?.Nodes.FirstOrDefault(node => node.Name == status.Node)?.View?.HasEnded;
         return status.ClusterStatus == "Removed" && hasEnded == false ? "not joined" : status.ClusterStatus;
     }
 
