@@ -63,9 +63,9 @@ public sealed class InspectorSpecs
         await bank.Type($"actor crash akka://bank{path}#1 --node n1");
         await bank.Until(frame => frame.Entities is [{ Kind: "recovered", LastEvent: 1 }, { Kind: "restarted" }, ..]);
 
-        Assert.Equal(5, await node.Branch.BalanceOf("ann"));
         Assert.Single(bank.Events, told => told.Kind == AkkaEventKind.Restart);
         Assert.Matches("(?s)restarted.*ann lives on n1.*at event 1", await bank.Type("cluster-sharding follow-entity accounts ann"));
+        Assert.Equal(5, await node.Branch.BalanceOf("ann")); // only now, because a read stores an event too
         Assert.Matches("Up reachable 1.2.3 leader, oldest, coordinator", await bank.Type("cluster show"));
         Assert.Matches("/user/tickets/singleton/machine", await bank.Type("actor hierarchy -d 8"));
         Assert.Matches("/user/display", await bank.Type("actor hierarchy -s akka://bank/user"));
