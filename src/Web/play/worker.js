@@ -64,6 +64,8 @@ async function startEngine(files, page) {
       coreAssembly: assemblies,
     },
   }).create();
+  // .NET has copied the files, but keeps the originals. Transferring them frees those, and only the compiler would read them again.
+  if (project === "BrowserCluster") structuredClone(null, { transfer: [...files.values()] });
   dotnet.setModuleImports("worker", {
     /** @param {string} name */
     miss: name => page.postMessage({ misses: name }),

@@ -7,7 +7,7 @@ const MAX_WAIT_MS = 1100;
 const ROUTINE_STEPS = 4;
 const ROUTINE_SPEED = 5;
 /** Akka.Cluster plays in real time. Its moments are half a second apart, and a hurry shows only every few. */
-const AKKA_MOMENTS_IN_A_HURRY = 4;
+const AKKA_MOMENTS_IN_A_HURRY = 10;
 const HURRY_SPEED = 100;
 const STEERED_STEP_MS = 1000;
 /** The stage moves on by itself for half a second after each tick. */
