@@ -14,5 +14,6 @@ internal interface ILivePage : IAsyncDisposable
 
     /// <summary>Has every frame made from now on, as if a browser were reading.</summary>
     /// <param name="withAkka">Whether the frames also show the Akka cluster.</param>
-    void Watch(bool withAkka);
+    /// <returns>Stops that.</returns>
+    Action Watch(bool withAkka);
 }

@@ -35,15 +35,16 @@ internal static class BenchCommand
             "--against", "What to compare with; page is the lab with its live page open, and inspector adds Akka's layer to that page",
             "nothing", "etcd", "nothing", "page", "inspector");
         return Build("raft", "Writes a second, latency, syncs and processor time under load.", [nodes, clients, seconds, warmUp, rounds, store, against], (parsed, stopped) =>
-            ThroughputBench.Run(
-                start,
-                new ThroughputBench.Plan(
-                    parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(clients), parsed.GetRequiredValue(seconds), parsed.GetRequiredValue(warmUp),
-                    parsed.GetRequiredValue(rounds), parsed.GetRequiredValue(store), parsed.GetRequiredValue(against) == "etcd", parsed.GetRequiredValue(against) == "page")
-                {
-                    Inspector = parsed.GetRequiredValue(against) == "inspector",
-                },
-                Renderer(), stopped));
+        {
+            var other = parsed.GetRequiredValue(against);
+            var plan = new ThroughputBench.Plan(
+                parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(clients), parsed.GetRequiredValue(seconds),
+                parsed.GetRequiredValue(warmUp), parsed.GetRequiredValue(rounds), parsed.GetRequiredValue(store), other == "etcd",
+                other == "page");
+            return other == "inspector"
+                ? InspectorBench.Run(start, plan, Renderer(), stopped)
+                : ThroughputBench.Run(start, plan, Renderer(), stopped);
+        });
     }
 
     private static Command Pbft(StartLab start)

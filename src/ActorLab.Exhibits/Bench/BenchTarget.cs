@@ -92,9 +92,10 @@ internal sealed class PageTarget(TemporaryLab bench, string page) : LabTarget(be
 {
     public const string Closed = "page closed";
     public const string Open = "page open";
-    public const string WithAkka = "page with Akka";
 
     public override string Name => page;
+
+    public ILivePage Page { get; } = bench.Page!;
 
     public override IReadOnlyList<(string Member, int Pid)> Processes => [.. base.Processes, ("lab", Environment.ProcessId)];
 
@@ -103,7 +104,7 @@ internal sealed class PageTarget(TemporaryLab bench, string page) : LabTarget(be
         var started = await start(OptionsOf(members, store), _ => { }, stopped).ConfigureAwait(false);
         if (page != Closed)
         {
-            started.Page!.Watch(page == WithAkka); // every frame is made, whether or not its reader keeps up
+            started.Page!.Watch(withAkka: false); // every frame is made, whether or not its reader keeps up
         }
 
         return new PageTarget(started, page);

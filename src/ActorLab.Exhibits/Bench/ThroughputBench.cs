@@ -7,7 +7,7 @@ namespace ActorLab.Lab;
 /// <summary><c>lab bench raft</c>: closed-loop writers against the leader, of the lab alone or of the lab and etcd in turn.</summary>
 internal static class ThroughputBench
 {
-    private const int WarmUpClients = 64;
+    public const int WarmUpClients = 64;
 
     /// <summary>What is measured.</summary>
     /// <param name="Members">Of each target.</param>
@@ -18,19 +18,14 @@ internal static class ThroughputBench
     /// <param name="Store">Of the lab.</param>
     /// <param name="Against">Whether etcd is measured too.</param>
     /// <param name="Page">Whether rounds with the live page closed and open alternate instead.</param>
-    public sealed record Plan(int Members, IReadOnlyList<int> Clients, int Seconds, int WarmUp, int Rounds, string Store, bool Against, bool Page = false)
-    {
-        /// <summary>Whether the page is always open, and rounds without and with the Akka inspector alternate.</summary>
-        public bool Inspector { get; init; }
-    }
+    public sealed record Plan(int Members, IReadOnlyList<int> Clients, int Seconds, int WarmUp, int Rounds, string Store, bool Against, bool Page = false);
 
     /// <exception cref="CommandFailed">etcd is not installed.</exception>
     public static async Task<int> Run(StartLab startLab, Plan plan, IRenderer renderer, CancellationToken stopped)
     {
-        var (without, with) = plan.Inspector ? (PageTarget.Open, PageTarget.WithAkka) : (PageTarget.Closed, PageTarget.Open);
-        var targets = plan.Page || plan.Inspector
-            ? [token => PageTarget.Start(startLab, plan.Members, plan.Store, without, token),
-                token => PageTarget.Start(startLab, plan.Members, plan.Store, with, token)]
+        var targets = plan.Page
+            ? [token => PageTarget.Start(startLab, plan.Members, plan.Store, PageTarget.Closed, token),
+                token => PageTarget.Start(startLab, plan.Members, plan.Store, PageTarget.Open, token)]
             : await Targets(startLab, plan.Members, plan.Store, plan.Against).ConfigureAwait(false);
         renderer.Show(new Output.Line([
             $"{plan.Members} members, lab store {plan.Store}, {WriteLoad.ValueBytes}-byte values, closed-loop clients over gRPC (etcd's KV.Put), "
@@ -55,13 +50,12 @@ internal static class ThroughputBench
         renderer.Show(new Output.Table(
             ["target", Column.Right("clients"), Column.Right("writes/s"), Column.Right("p50 ms"), Column.Right("p99 ms"), Column.Right("writes a sync"), Column.Right("syncs/s, all"), Column.Right("CPU us/write"), Column.Right("failed")],
             [.. plan.Clients.SelectMany(clients => Names(results).Select(name => Row(Of(results, name, clients))))]));
-        if (plan.Against || plan.Inspector)
+        if (plan.Against)
         {
-            var (measured, baseline) = plan.Against ? ("lab", "etcd") : (with, without);
             renderer.Show(new Output.Table(
-                [Column.Right("clients"), Column.Right($"writes/s, {measured} to {baseline}"), Column.Right("p50"), Column.Right("p99"),
+                [Column.Right("clients"), Column.Right("writes/s, lab to etcd"), Column.Right("p50"), Column.Right("p99"),
                     "writes/s of each round"],
-                [.. plan.Clients.Select(clients => Ratio(Of(results, measured, clients), Of(results, baseline, clients)))]));
+                [.. plan.Clients.Select(clients => Ratio(Of(results, "lab", clients), Of(results, "etcd", clients)))]));
         }
 
         return results.All(result => result.Failures == 0) ? ExitCode.Success : ExitCode.Failed;

@@ -34,7 +34,11 @@ internal sealed class TemporaryPage(TemporaryLab temporary) : ILivePage
         return Lab.Live.NewLink();
     }
 
-    public void Watch(bool withAkka) => Lab.Live.Stream.Join(wantsAkka: withAkka);
+    public Action Watch(bool withAkka)
+    {
+        var reader = Lab.Live.Stream.Join(wantsAkka: withAkka)!;
+        return () => Lab.Live.Stream.Leave(reader);
+    }
 
     public async ValueTask DisposeAsync()
     {
