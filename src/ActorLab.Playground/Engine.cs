@@ -186,7 +186,8 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
 
     private JsonObject Colour(Setup setup, List<string> moves) => _valencies.At(AlgorithmsFor(setup.Name), setup, moves, Report);
 
-    private JsonObject Learn(JsonNode request) => (_lessons ??= new LessonDesk(AlgorithmsFor, report)).Answer(request);
+    private object Learn(JsonNode request) =>
+        (_lessons ??= new LessonDesk((_, source) => new SimulatedLessonHost(source, AlgorithmsFor, report))).Answer(request);
 
     private JsonObject Hunt(Setup setup)
     {

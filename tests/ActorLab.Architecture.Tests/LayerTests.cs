@@ -43,7 +43,7 @@ public sealed class LayerTests
         [
             "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation",
             "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Exhibits",
-            "ActorLab.Agent", "ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded",
+            "ActorLab.Agent", "ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded", "ActorLab.Playground",
         ],
         ["ActorLab.Playground"] =
         [

@@ -7,6 +7,8 @@ namespace ActorLab.Tests.Playground;
 /// <summary>Lessons in the playground's engine, from the files that the site has.</summary>
 public sealed class LearningTests
 {
+    private const string Paxos = "do: model open single-decree-paxos --crashes 1\n";
+
     private static readonly Course Course = new(Page.Algorithms);
 
     private readonly Page _page = new();
@@ -16,18 +18,22 @@ public sealed class LearningTests
     [Theory]
     [MemberData(nameof(Names))]
     [Trait("Tier", "CI")]
-    public void Every_step_that_claims_to_run_comes_true(string name)
+    public void Every_step_comes_true_and_its_last_picture_can_be_explored(string name)
     {
-        var state = Start(name);
-        var needsProcesses = name is "stateless-service" or "crdt" or "acid" or "atomicity" or "mvcc";
-        Assert.Equal(needsProcesses, state.Count("runnable") < state.Count("steps"));
+        Start(name);
         foreach (var step in Course.Find(name).Steps)
         {
-            Send("next");
-            state = Send("next");
+            var state = Send("run");
             Assert.True(state.TextOrNull("phase") == "seen", $"{state}");
-            Assert.Equal(state.Flag("needsProcesses"), state.List("transcript").Count == 0);
-            Send("skip");
+            if (!step.Commands[0].Line.StartsWith("lab experiment", StringComparison.Ordinal))
+            {
+                var frame = LastFrameOf(state);
+                var explored = new Page().Do("open", ("saved", frame["play"]!["saved"]));
+                Assert.Null(explored.Frame["trouble"]);
+                Assert.Equal($"{frame["scenarios"]![0]!["parts"]}", $"{explored.Scenario["parts"]}");
+            }
+
+            Send("advance");
         }
     }
 
@@ -37,35 +43,47 @@ public sealed class LearningTests
     [InlineData("do: lab check nothing", "missed")]
     [InlineData("do: lab simulate ben-or --runs 2\nsee: 2 runs, 0 violations", "seen")]
     [InlineData("do: lab mutants paxos:makes-up-a-value --by checker\nsee: gives up", "seen")]
-    [InlineData("until: quorum get colour\nsee: purple", "missed")]
+    [InlineData("until: quorum get colour\nwithin: 2s\nsee: purple", "missed")]
+    [InlineData("do: model show", "missed")]
+    [InlineData("do: model open nothing", "missed")]
+    [InlineData("do: model open single-decree-paxos --property Nothing", "missed")]
+    [InlineData(Paxos + "do: model take \"n1 crashes\"\ndo: model show\nsee: n1/* down", "seen")]
+    [InlineData(Paxos + "do: model mark up\ndo: model take \"n1 crashes\"\ndo: model back up\nnot: down", "seen")]
+    [InlineData(Paxos + "do: model take \"n1 sings\"\nsee: n1 crashes", "missed")]
+    [InlineData(Paxos + "do: model deliver Nothing", "missed")]
     public void A_step_is_judged_by_its_output(string commands, string phase)
     {
-        Assert.Equal(1, Start("cap", $"title: T\nrun: quorum\nstep: S\n{commands}\nwhy: W").Count("runnable"));
-        Assert.Equal(phase, Send("next").Text("phase"));
+        Start("pacelc", $"title: T\nstep: S\n{commands}\nwhy: W");
+        Assert.Equal(phase, Send("run").Text("phase"));
     }
 
     [Fact]
-    public void No_console_step_runs_after_one_that_cannot()
+    public void A_check_ends_on_the_picture_of_its_violation()
     {
-        string[] commands = ["lab experiment cap", "node kill n1", "log tail", "node start n1", "lab check increment"];
-        var first = Start("cap", "title: T\nrun: quorum\n" + string.Concat(commands.Select(line => $"step: S\ndo: {line}\nwhy: W\n")));
-        JsonNode[] states = [first, .. commands.Skip(1).Select(_ => Send("skip"))];
-        Assert.Equal([true, false, true, true, false], states.Select(state => state.Flag("needsProcesses")));
+        var before = Start("pacelc", "title: T\nstep: S\ndo: lab check increment --property fin\nsee: violated\nwhy: W");
+        Assert.DoesNotContain("broken", $"{LastFrameOf(before)["scenarios"]}", StringComparison.Ordinal);
+        Assert.Contains("broken", $"{LastFrameOf(Send("run"))["scenarios"]}", StringComparison.Ordinal);
     }
 
     [Fact]
-    public void The_reason_for_a_wrong_answer_comes_after_the_step()
+    public void The_reason_for_a_wrong_answer_and_the_second_highlight_come_after_the_step()
     {
-        Assert.Equal("No lesson is open.", Send("next").Text("error"));
-        Start("cap");
-        Assert.Contains("choose from a, b, c", Send("answer", "z").Text("error"), StringComparison.Ordinal);
-        Assert.Null(Send("answer", "c")["whyNot"]);
-        Assert.StartsWith("It stops only the writes", Send("next").Text("whyNot"), StringComparison.Ordinal);
+        Assert.Equal("No lesson is open.", Send("run").Text("error"));
+        var before = Start("pacelc", $"title: T\nstep: S\nlook: n1\npredict: Q\nright: R\nwrong: X\nbut: B\n{Paxos}look: n2, n3\nwhy: W");
+        Assert.Null(before["whyNot"]);
+        Assert.Equal(["n1"], before["look"].Texts(""));
+        Assert.Contains("choose from a, b", Send("run", "z").Text("error"), StringComparison.Ordinal);
+
+        var after = Send("run", "b");
+        Assert.Equal("B", after.Text("whyNot"));
+        Assert.Equal(["n2", "n3"], after["look"].Texts(""));
     }
+
+    private JsonNode LastFrameOf(JsonNode state) => _page.Ask("lesson", ("command", "shot"), ("number", state["shots"]!["to"]))["frame"]!;
 
     private JsonNode Start(string name, string? text = null)
     {
-        var source = BuiltSite.Json($"lessons/{name}.json")["start"]!["source"]!;
+        var source = BuiltSite.Json($"lessons/{name}.json")["source"]!;
         source["text"] = text ?? source.Text("text");
         return _page.Ask("lesson", ("command", "start"), ("source", source));
     }

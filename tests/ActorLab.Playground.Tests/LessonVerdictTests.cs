@@ -43,10 +43,10 @@ public sealed class LessonVerdictTests
 
     private static SimulatedLessonHost HostOf(Func<Scenario, Scenario> change)
     {
-        var plan = LessonFile.Parse("own", "title: T\nrun: quorum\nstep: S\ndo: live verdict quorum\nwhy: W", "The lesson");
         var quorum = QuorumAlgorithm.Value.Forms.First();
         var form = quorum with { Build = request => change(quorum.Build(request) with { Properties = [Fine] }) };
-        var console = new SimulatedConsole(form, plan.Nodes, new(() => new(Page.Algorithms, form, plan, InProcessLab.SettingsOf("{}"))));
-        return new SimulatedLessonHost(plan, console, _ => Page.Algorithms, _ => { });
+        var algorithms = new AlgorithmSet(() => [QuorumAlgorithm.Value with { OnCluster = [form] }]);
+        var setup = new Setup(quorum.Test.Family!.Name, false, []) { Cluster = new ClusterLayout(form.Name, 5, IsJudged: true, []) };
+        return new SimulatedLessonHost(Page.With("{}", ("setup", setup.ToJson())), _ => algorithms, _ => { });
     }
 }

@@ -40,6 +40,11 @@ internal static class LabSubcommands
                 : null;
     }
 
+    /// <summary>The words after each use of a switch, up to the next switch.</summary>
+    public static IEnumerable<string> ValuesOf(string name, List<string> words) => words.Index()
+        .Where(word => word.Item == name)
+        .SelectMany(word => words.Skip(word.Index + 1).TakeWhile(value => !value.StartsWith('-')));
+
     /// <summary>Runs one to its end, or kills it and all that it started.</summary>
     /// <returns>Its lines, and then its exit code.</returns>
     /// <exception cref="BadInput">A lesson may not run it.</exception>

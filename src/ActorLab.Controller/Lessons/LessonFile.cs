@@ -9,7 +9,7 @@ namespace ActorLab.Lab;
 internal sealed partial class LessonFile
 {
     public const int MaxBytes = 64 * 1024;
-    private const int MaxSteps = 20;
+    private const int MaxSteps = 40;
     private const int MaxCommands = 16;
     private const int MaxChoices = 6;
     private const int MaxValueLength = 2000;
@@ -17,7 +17,7 @@ internal sealed partial class LessonFile
     private static readonly TimeSpan MaxWithin = TimeSpan.FromMinutes(10);
     private static readonly string[] HeadKeys = ["title", "intro", "number", "nodes", "run"];
     private static readonly string[] StepKeys =
-        ["say", "predict", "right", "wrong", "but", "do", "until", "see", "not", "show", "within", "why"];
+        ["say", "look", "try", "predict", "right", "wrong", "but", "do", "until", "see", "not", "show", "within", "why"];
 
     private readonly string _source;
     private readonly HashSet<string> _names = [];
@@ -74,9 +74,9 @@ internal sealed partial class LessonFile
             var here = new Entry("", line.Trim(), index + 1);
             if (char.IsWhiteSpace(line[0]) && entries.Count > 0)
             {
-                // Files that are older than the key but: may continue a text with that word.
+                // Files that are older than these keys may continue a text with such a word.
                 var word = KeyAndValue().Match(here.Value).Groups[1].Value;
-                Require(word == "but" || !Known(word), here, "A key starts its line: remove the blanks.");
+                Require(word is "but" or "look" or "try" || !Known(word), here, "A key starts its line: remove the blanks.");
                 entries[^1] = entries[^1] with { Value = $"{entries[^1].Value} {here.Value}".TrimStart() };
                 continue;
             }
@@ -108,7 +108,7 @@ internal sealed partial class LessonFile
         var step = entries[0];
         var say = Single(entries, "say");
         var why = Single(entries, "why");
-        foreach (var entry in entries.Where(entry => entry.Key is "say" or "predict" or "right" or "wrong"))
+        foreach (var entry in entries.Where(entry => entry.Key is "say" or "try" or "predict" or "right" or "wrong"))
         {
             RequireKnownNames(entry);
         }
@@ -129,7 +129,26 @@ internal sealed partial class LessonFile
 
         Require(commands.Count > 0, step, "This step has no command: add do: or until:.");
         RequireKnownNames(why ?? throw Refusal(step, "This step explains nothing: add why:."));
-        return new LessonStep(step.Value, [.. commands], why.Value) { Say = say?.Value ?? "", Prediction = PredictionOf(entries) };
+        var before = entries.FindAll(entry => entry.Line < commands[0].LineNumber);
+        return new LessonStep(step.Value, [.. commands], why.Value)
+        {
+            Say = say?.Value ?? "",
+            Challenge = Single(entries, "try")?.Value,
+            Prediction = PredictionOf(entries),
+            LookBefore = LookIn(before),
+            LookAfter = LookIn(entries[before.Count..]),
+        };
+    }
+
+    private Seq<string> LookIn(List<Entry> entries)
+    {
+        if (Single(entries, "look") is not { } look)
+        {
+            return [];
+        }
+
+        RequireKnownNames(look);
+        return [.. look.Value.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
     }
 
     private Prediction? PredictionOf(List<Entry> entries)

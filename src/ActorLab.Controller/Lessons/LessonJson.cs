@@ -18,6 +18,10 @@ internal static class LessonJson
         ["phase"] = state.Phase.ToString().ToLowerInvariant(),
         ["step"] = state.Step.Title,
         ["say"] = state.Show(state.Step.Say),
+        ["challenge"] = state.Step.Challenge is { } challenge ? state.Show(challenge) : null,
+        ["look"] = ArrayOf(LookOf(state).Select(part => (JsonNode)state.Fill(part))),
+        ["shots"] = state.Shots is { } shots ? new JsonObject { ["from"] = shots.From, ["to"] = shots.To } : null,
+        ["isStepped"] = state.Step.Commands.All(command => command.IsForModel),
         ["question"] = state.Show(state.Step.Prediction?.Question ?? ""),
         ["choices"] = ArrayOf((state.Step.Prediction?.Choices ?? []).Select(choice => (JsonNode)state.Show(choice))),
         ["answer"] = state.Answer,
@@ -30,6 +34,9 @@ internal static class LessonJson
         ["summary"] = state.Phase == LessonPhase.Finished ? state.Summary : null,
         ["next"] = next,
     };
+
+    private static IEnumerable<string> LookOf(LessonState state) =>
+        state is { Phase: LessonPhase.Seen, Step.LookAfter.IsEmpty: false } ? state.Step.LookAfter : state.Step.LookBefore;
 
     private static JsonArray ArrayOf(IEnumerable<JsonNode> items) => [.. items];
 }

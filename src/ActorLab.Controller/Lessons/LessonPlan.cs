@@ -22,7 +22,7 @@ internal sealed record LessonPlan(string Name, string Title, string Intro, Seq<L
 
     public IEnumerable<LessonCommand> Commands => Steps.SelectMany(step => step.Commands);
 
-    public bool NeedsNodes => !Run.IsEmpty || Commands.Any(command => !command.IsForLab);
+    public bool NeedsNodes => !Run.IsEmpty || Commands.Any(command => !command.IsForLab && !command.IsForModel);
 }
 
 /// <summary>One step of a lesson: a prediction, the commands that test it, and the explanation.</summary>
@@ -32,6 +32,15 @@ internal sealed record LessonStep(string Title, Seq<LessonCommand> Commands, str
     public string Say { get; init; } = "";
 
     public Prediction? Prediction { get; init; }
+
+    /// <summary>What the reader may try on the stage before the step shows it.</summary>
+    public string? Challenge { get; init; }
+
+    /// <summary>The parts of the stage that are highlighted until the commands have run.</summary>
+    public Seq<string> LookBefore { get; init; }
+
+    /// <summary>Those that are highlighted with the explanation; if there are none, the earlier ones stay.</summary>
+    public Seq<string> LookAfter { get; init; }
 }
 
 /// <param name="Question">About what the step will show.</param>
@@ -50,6 +59,9 @@ internal sealed record Prediction(string Question, Seq<string> Choices, int Righ
 /// <param name="LineNumber">Its line in the file.</param>
 internal sealed record LessonCommand(string Line, int LineNumber)
 {
+    /// <summary>Its commands need no nodes.</summary>
+    public const string ModelPalette = "model";
+
     /// <summary>Whether it is run again and again until its conditions hold.</summary>
     public bool Repeats { get; init; }
 
@@ -66,5 +78,7 @@ internal sealed record LessonCommand(string Line, int LineNumber)
 
     public bool IsForLab => LabSubcommands.IsLabCommand(Line);
 
-    public TimeSpan Limit => Within ?? (IsForLab ? TimeSpan.FromMinutes(5) : TimeSpan.FromMinutes(1));
+    public bool IsForModel => Line.Split((char[]?)null, 2)[0] == ModelPalette;
+
+    public TimeSpan Limit => Within ?? (IsForLab || IsForModel ? TimeSpan.FromMinutes(5) : TimeSpan.FromMinutes(1));
 }

@@ -59,7 +59,7 @@ internal sealed partial class LessonSession
                 && new Observation(command, outputs, state.Values) is { Miss: null } seen)
             {
                 var transcript = state.Transcript.AddRange([StepRunner.Echo(state.Fill(command.Line)), .. seen.Shown()]);
-                _state = (state with { Phase = LessonPhase.Ready, Transcript = transcript }).With(seen);
+                _state = WithShots(state, (state with { Phase = LessonPhase.Ready, Transcript = transcript }).With(seen));
                 _version++;
             }
         }

@@ -6,7 +6,8 @@ namespace ActorLab.Lab;
 /// <summary>The one lesson that a lab has open. The prompt and any number of pages drive it, one step at a time.</summary>
 /// <param name="setUp">Checks and prepares the lab.</param>
 /// <param name="host">Runs its commands.</param>
-internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host)
+/// <param name="stage">Films what runs in this process; null if nothing does.</param>
+internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host, ILessonStage? stage = null)
 {
     /// <summary>The palette that drives a session.</summary>
     public const string PaletteName = "lesson";
@@ -53,7 +54,8 @@ internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host
             throw new CommandFailed(why);
         }
 
-        var state = LessonState.Begin(plan, setUp.StepFor(plan));
+        stage?.Reel.Clear();
+        var state = WithShots(null, LessonState.Begin(plan, setUp.StepFor(plan)));
         Replace(state);
         return state;
     }
@@ -81,8 +83,8 @@ internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host
         _ => (state with { Skipped = state.Skipped + (state.Number == 0 ? 0 : 1) }).Next(),
     });
 
-    /// <summary>Shows the explanation of a step that is ready, without running it.</summary>
-    public LessonState Explain() => Change(state => state.Concluded() with { Explained = state.Explained + 1 });
+    /// <inheritdoc cref="Reel.At"/>
+    public Shot ShotAt(int number) => (stage?.Reel ?? new Reel()).At(number);
 
     /// <summary>Moves on by one phase: past the question, through the commands, or to the next step.</summary>
     /// <param name="write">Gets the commands and their output.</param>
@@ -121,6 +123,22 @@ internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host
         }
     }
 
+    /// <summary>A new step gets its first picture, and one that has run gets the others.</summary>
+    private LessonState WithShots(LessonState? before, LessonState state)
+    {
+        if (stage is null || state.Phase == LessonPhase.Running)
+        {
+            return state;
+        }
+
+        if (before?.Number != state.Number)
+        {
+            return state with { Shots = stage.Introduce(state.Step) && stage.Reel.Select() is var first ? new(first, first) : null };
+        }
+
+        return state.Shots is { } shots ? state with { Shots = shots with { To = stage.Reel.Select() } } : state;
+    }
+
     private void Replace(LessonState? state)
     {
         lock (_gate)
@@ -142,7 +160,7 @@ internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host
                 throw new CommandFailed("This step is already running: wait for its end, or close the lesson.");
             }
 
-            _state = change(_state ?? throw NoLesson());
+            _state = WithShots(_state, change(_state ?? throw NoLesson()));
             _version++;
             return _state;
         }
@@ -153,7 +171,7 @@ internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host
     {
         lock (_gate)
         {
-            _state = _running == run ? change(_state!) : throw new OperationCanceledException();
+            _state = _running == run ? WithShots(_state, change(_state!)) : throw new OperationCanceledException();
             _version++;
             return _state;
         }

@@ -52,8 +52,8 @@ internal sealed record LessonState(LessonPlan Plan, LessonStep? SetUp)
 
     public int Skipped { get; init; }
 
-    /// <summary>How many steps were only explained, because they cannot run where the lesson is taken.</summary>
-    public int Explained { get; init; }
+    /// <summary>The step's pictures so far; null if it has none of its own, as on real nodes.</summary>
+    public ShotRange? Shots { get; init; }
 
     /// <summary>Why the student's answer was wrong. Null until the step is explained, and if the lesson gives no reason.</summary>
     public string? WhyNot =>
@@ -62,9 +62,8 @@ internal sealed record LessonState(LessonPlan Plan, LessonStep? SetUp)
             : null;
 
     public string Summary =>
-        $"End of the lesson: {Plan.Steps.Count - Skipped - Explained} of {Counted.Of(Plan.Steps.Count, "step")} came true"
-        + (Predictions == 0 ? "." : $", and {RightPredictions} of your {Counted.Of(Predictions, "prediction")}.")
-        + (Explained == 0 ? "" : $" {Counted.Of(Explained, "step")} could not run here.");
+        $"End of the lesson: {Plan.Steps.Count - Skipped} of {Counted.Of(Plan.Steps.Count, "step")} came true"
+        + (Predictions == 0 ? "." : $", and {RightPredictions} of your {Counted.Of(Predictions, "prediction")}.");
 
     public LessonStep Step => Number == 0 ? SetUp! : Plan.Steps[Number - 1];
 

@@ -43,7 +43,9 @@ internal sealed class Observation
         }
 
         // A command with a see: line may fail, because the lesson may be looking for its error. Any other must succeed.
-        Miss ??= command.See.IsEmpty && outputs is not [.., Output.Exit { Code: ExitCode.Success }] ? "did not succeed" : null;
+        // So must a step in the checker, whose refusal lists what else could happen, in words that a pattern might match.
+        var mustSucceed = command.See.IsEmpty || command.IsForModel;
+        Miss ??= mustSucceed && outputs is not [.., Output.Exit { Code: ExitCode.Success }] ? "did not succeed" : null;
     }
 
     /// <summary>How it fell short, as words that follow the command; null if it came true.</summary>

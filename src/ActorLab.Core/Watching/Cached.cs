@@ -3,6 +3,8 @@ namespace ActorLab.Core;
 /// <summary>A part that several frames can share. It becomes JSON once, so it must not change.</summary>
 internal abstract class Cached(object value)
 {
+    protected object Content => value;
+
     public string Json => field ??= FrameJson.Of(value);
 }
 
@@ -10,5 +12,7 @@ internal abstract class Cached(object value)
 internal sealed class Cached<T>(T value) : Cached(value)
     where T : class
 {
+    public T Value => (T)Content;
+
     public static implicit operator Cached<T>(T value) => new(value);
 }

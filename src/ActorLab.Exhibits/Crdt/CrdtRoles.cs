@@ -8,7 +8,7 @@ internal static class CrdtRoles
     public static Algorithm Algorithm { get; } = new("crdt", "Conflict-free replicated data types: data that needs no agreement.")
     {
         Families = [CrdtScenario.Family],
-        Lessons = Lesson.Embedded(typeof(CrdtRoles), "crdt"),
+        Lessons = Lesson.Embedded(typeof(CrdtRoles), "crdt", "replicator"),
         Mutants = CrdtMutants.All,
     };
 }

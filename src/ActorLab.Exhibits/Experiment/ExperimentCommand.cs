@@ -16,9 +16,6 @@ internal interface IExperiment
 
     IEnumerable<Option> Options { get; }
 
-    /// <summary>Whether it needs only the simulator, unless a switch asks for processes.</summary>
-    bool IsSimulated => false;
-
     /// <summary>Lines and tables that it writes go to the terminal at once, and onto the page.</summary>
     Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped);
 }

@@ -17,8 +17,6 @@ internal sealed class SharedCoinExperiment : IExperiment
 
     public string Question => "How many rounds does a shared coin save Ben-Or?";
 
-    public bool IsSimulated => true;
-
     public IEnumerable<Option> Options => [_runs, _largest];
 
     public Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped)

@@ -1,11 +1,9 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
 using System.Text;
-using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab.Experiment;
-using Akka.Configuration;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -16,19 +14,10 @@ namespace ActorLab.Lab;
 /// </summary>
 internal static class InProcessLab
 {
-    /// <summary>The settings that real nodes would read from this text.</summary>
-    public static ISettings SettingsOf(string hocon) => new HoconSettings(ConfigurationFactory.ParseString(hocon));
-
-    public static bool CanRun(AlgorithmSet algorithms, IReadOnlyList<string> words) => words switch
-    {
-        [_, "check", "locks", ..] => false,
-        [_, "experiment", var name, ..] => AlgorithmExperiments.Of(algorithms.All).Any(one => one.Name == name && one.IsSimulated),
-        _ => words.Count > 2,
-    };
-
-    /// <returns>Its lines, and then its exit code.</returns>
+    /// <returns>Its lines with its exit code, and the file of the violation that it has found, if any.</returns>
     /// <exception cref="BadInput">The command refuses its arguments.</exception>
-    public static IReadOnlyList<Output> Run(AlgorithmSet algorithms, IReadOnlyList<string> words, Action<string> report)
+    public static (IReadOnlyList<Output> Outputs, byte[]? File) Run(
+        AlgorithmSet algorithms, IReadOnlyList<string> words, Action<string> report)
     {
         if (OperatingSystem.IsBrowser())
         {
@@ -38,13 +27,15 @@ internal static class InProcessLab
         using var lines = new StringWriter();
         using var errors = new StringWriter();
         var folder = Directory.CreateTempSubdirectory("actorlab-lesson-");
+        var file = Path.Combine(folder.FullName, "run.json");
         try
         {
             var command = CommandOf(words[1], algorithms, new PbmIo(TextReader.Null, lines, errors));
-            string[][] limits = [["--threads", "1"], ["--memory", "1g"], ["--out", Path.Combine(folder.FullName, "run.json")]];
+            string[][] limits = [["--threads", "1"], ["--memory", "1g"], ["--out", file]];
             var taken = limits.Where(limit => command.Options.Any(option => option.Name == limit[0])).SelectMany(limit => limit);
             var exitCode = Invoke(command.Parse([.. words.Skip(2), .. taken]));
-            return LabSubcommands.OutputsOf(LinesOf(lines), LinesOf(errors), exitCode);
+            var outputs = LabSubcommands.OutputsOf(LinesOf(lines), LinesOf(errors), exitCode);
+            return (outputs, File.Exists(file) ? File.ReadAllBytes(file) : null);
         }
         finally
         {

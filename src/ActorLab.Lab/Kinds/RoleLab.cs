@@ -21,6 +21,8 @@ internal sealed class RoleLab(LabParts parts)
 
     protected override FaultHosts FaultHost => FaultHosts.RoleProcesses;
 
+    private Playground.ModelPalette Model { get; } = new(_ => AlgorithmIndex.Known);
+
     private LessonSetUp LessonSetUp =>
         new(Parts.Options.Shape, Parts.HasResolver, Parts.Folder, Parts.Supervisor, Parts.Board, Parts.Faults, Parts.Time);
 
@@ -45,13 +47,15 @@ internal sealed class RoleLab(LabParts parts)
             new ClocksPalette(Parts.Supervisor, Parts.Survey, Parts.Nodes, skews).Palette,
             new RoleLivePalette(Live, Parts.Survey, Parts.Board, forms, mutants).Palette,
             .. UnlessNameIsTaken(ActorSystemPalettes()),
+            .. UnlessNameIsTaken(Model.Palette),
         ];
     }
 
     public override LessonSession? LessonsOver(IReadOnlyList<Palette> palettes) => IsTaken(LessonPalette.Name)
         ? null
         : new LessonSession(
-            LessonSetUp, new ProcessLessonHost(new ConsoleHost(new PaletteSet(palettes), () => Parts.Supervisor.Names, LogFailure)));
+            LessonSetUp, new ProcessLessonHost(new ConsoleHost(new PaletteSet(palettes), () => Parts.Supervisor.Names, LogFailure)),
+            Model);
 
     public override async Task<TimeSpan> Launch(LaunchRequest launch, CancellationToken stopped)
     {

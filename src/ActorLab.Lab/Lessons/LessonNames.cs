@@ -82,7 +82,7 @@ internal static class LessonNames
                 var family = CheckFamily.Find(algorithms, name);
                 var target = family.With(CheckCommand.Values(name, family.Parameters, PairsIn(words)), new CheckWorld());
                 var properties = target.Properties.Select(property => property.Name).ToList();
-                RequireAmong($"property of {name}", ValuesOf("--property", words), properties);
+                RequireAmong($"property of {name}", LabSubcommands.ValuesOf("--property", words), properties);
                 break;
             case "simulate":
                 CheckCommand.Values(name, algorithms.Family(name).Parameters, PairsIn(words));
@@ -105,12 +105,7 @@ internal static class LessonNames
         }
     }
 
-    private static Dictionary<string, string> PairsIn(List<string> words) => ValuesOf("--set", words)
+    private static Dictionary<string, string> PairsIn(List<string> words) => LabSubcommands.ValuesOf("--set", words)
         .Select(pair => pair.Split('=', 2)).Where(pair => pair.Length == 2).DistinctBy(pair => pair[0])
         .ToDictionary(pair => pair[0], pair => pair[1]);
-
-    /// <summary>The words after each use of a switch, up to the next switch.</summary>
-    private static IEnumerable<string> ValuesOf(string name, List<string> words) => words.Index()
-        .Where(word => word.Item == name)
-        .SelectMany(word => words.Skip(word.Index + 1).TakeWhile(value => !value.StartsWith('-')));
 }

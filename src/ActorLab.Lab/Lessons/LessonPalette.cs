@@ -61,6 +61,11 @@ internal static class LessonPalette
         {
             Parameters = [Parameter.Integer("known", "a version; nothing is printed while it is the current one").AsSwitch()],
         },
+        Of("shot", "Prints one picture of the lesson's stage, as JSON for the live page.",
+            c => c.Data(JsonNode.Parse(FrameJson.Of(lesson.ShotAt((int)c.Integer("number"))))!.AsObject())) with
+        {
+            Parameters = [Parameter.Integer("number", "from 0").Between(0, int.MaxValue).Or(0)],
+        },
     ]);
 
     /// <summary>The command that a line at the prompt of <c>lab learn</c> stands for.</summary>

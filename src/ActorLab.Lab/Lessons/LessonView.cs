@@ -85,15 +85,18 @@ internal sealed class LessonView(OutputWriter output, bool? hasShortcuts)
             output.Line(Cell.Warn($"Why not {Prediction.Letter(chosen)}: "), reason);
         }
 
-        output.Line(Cell.Warn("Why: "), state.Show(state.Step.Why));
+        output.Line(Cell.Warn("Why: "), Plain(state.Show(state.Step.Why)));
         Hint("Enter goes on.", "lesson next goes on.");
     }
+
+    /// <summary>A page shows the words between these marks in bold.</summary>
+    private static string Plain(string text) => text.Replace("**", "", StringComparison.Ordinal);
 
     private void Paragraph(string text)
     {
         if (text.Length > 0)
         {
-            output.Line(text);
+            output.Line(Plain(text));
         }
     }
 

@@ -1,79 +1,76 @@
-using ActorLab.Simulation;
-
 namespace ActorLab.Playground;
 
-/// <summary>The console of a simulated cluster: the commands of a watched run, and the others that lessons use.</summary>
-/// <param name="form">The scenario that runs.</param>
-/// <param name="nodes">On how many nodes.</param>
-/// <param name="cluster">Starts with the first command.</param>
-internal sealed class SimulatedConsole(ClusterForm form, int nodes, Lazy<SimulatedCluster> cluster)
+/// <summary>Gives a lesson's commands to a watched run, and films it. Time passes only while a command waits.</summary>
+internal sealed class SimulatedConsole
 {
+    private static readonly TimeSpan StartTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan BetweenCommands = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan UsualLimit = TimeSpan.FromSeconds(5);
 
-    /// <summary>A balanced operation goes through the lab's front door, which is not a role.</summary>
-    private readonly SimulatedCommands _commands =
-        new(form with { Operations = [.. form.Operations.Where(kind => !kind.IsBalanced)] }, NodeId.Range(nodes));
+    private static readonly PaletteSet TimeCommands =
+        new([Commands.TimePalette([TimeSyntax.Slow, TimeSyntax.Pause, TimeSyntax.Resume, TimeSyntax.Show, TimeSyntax.Until])]);
 
-    public PaletteSet Palettes => field ??= BuildPalettes();
+    private readonly WatchedRun _run;
+    private bool _isPaused;
 
-    private SimulatedCluster Cluster => cluster.Value;
-
-    /// <summary>Whether it has the command and all its switches. Each <c>{name}</c> is taken for a node.</summary>
-    public bool Knows(string line)
+    public SimulatedConsole(WatchedRun run, Reel reel)
     {
-        try
+        _run = run;
+        Camera = new RunCamera(reel, run, "The real code on simulated nodes");
+        run.PassUntil(() => false, StartTime);
+        if (run.Now.Scene.Flights.Count > 0)
         {
-            var (palette, _, given) = Parse(LinePattern.Fill(line, LinePattern.NamesIn(line).Distinct().ToMap(name => name, _ => "n1")));
-            return palette is not ("live" or "time") || (given.TextOrNull("scenario") ?? form.Name) == form.Name;
-        }
-        catch (BadInput)
-        {
-            return false;
+            run.PassUntil(() => run.Now.Scene.Flights.Count == 0, StartTime + BetweenCommands);
         }
     }
+
+    public RunCamera Camera { get; }
+
+    private TimeSpan Now => TimeSpan.FromMicroseconds(_run.Now.Scene.Time);
 
     public void Run(string line, Action<Output> write)
     {
-        var (palette, name, given) = Parse(line);
-        var (_, command) = Palettes.Find(palette, name);
         Wait(BetweenCommands);
-        if (command.Handler is { } handler)
+        if (Commands.WordsOf(line) is ["time", ..])
         {
-            handler(given.WritingTo(write), CancellationToken.None).GetAwaiter().GetResult();
+            var (_, name, given) = Commands.Parse(line, TimeCommands, _run.Subject.Nodes);
+            ControlTime(name, given.WritingTo(write));
+            return;
         }
-        else
+
+        Finish(_run.Read(line) ?? Start(line), write);
+    }
+
+    public void Wait(TimeSpan time)
+    {
+        if (!_isPaused)
         {
-            Finish(_commands.Start(Cluster.Nodes, line), write);
+            FilmUntil(() => false, Now + time);
         }
     }
 
-    public void Wait(TimeSpan time) => Cluster.Wait(time);
-
-    private static Command Of(Command command, Action<CommandContext> handle) => command with
+    private Reply Start(string line)
     {
-        Handler = (given, _) =>
-        {
-            handle(given);
-            return Task.CompletedTask;
-        },
-    };
-
-    private (string Palette, string Command, CommandContext Given) Parse(string line) =>
-        Commands.Parse(line, Palettes, NodeId.Range(nodes));
+        _run.Obey(line, _run.Now.Scene.Time);
+        Camera.Shoot($"Command: {line}");
+        var scene = _run.Now.Scene;
+        return scene.Waiting.Concat(scene.Answered).First(reply => reply.Id == scene.ReplyId);
+    }
 
     private void Finish(Reply reply, Action<Output> write)
     {
-        if (reply.IsWaiting && Cluster.IsPaused)
+        if (reply.IsWaiting && _isPaused)
         {
             write(new Output.Line([$"{reply.Awaited} has the operation, and time is paused"]));
             return;
         }
 
-        if (reply.IsWaiting)
+        // A command may wait for one thing after another.
+        while (reply.IsWaiting)
         {
-            Cluster.Nodes.RunUntil(() => !reply.IsWaiting, reply.Deadline);
-            reply.Poll(reply.Deadline); // a violation stops the clock
+            var deadline = reply.Deadline;
+            FilmUntil(() => !reply.IsWaiting, deadline);
+            reply.Poll(_run.Now.Scene.Ending is null ? deadline : TimeSpan.MaxValue);
         }
 
         reply.Outputs.ForEach(write);
@@ -83,51 +80,51 @@ internal sealed class SimulatedConsole(ClusterForm form, int nodes, Lazy<Simulat
         }
     }
 
-    /// <summary>Slow motion has no effect in simulated time.</summary>
-    private PaletteSet BuildPalettes() => new(
-    [
-        .. _commands.Palettes.Palettes.Where(palette => palette.Name != "time"),
-        new Palette("time", "The simulator's time.",
-        [
-            Of(TimeSyntax.Slow, c => SetPaused(c, false)),
-            Of(TimeSyntax.Pause, c => SetPaused(c, true)),
-            Of(TimeSyntax.Resume, c => SetPaused(c, false)),
-            Of(TimeSyntax.Show, ShowTime),
-            Of(TimeSyntax.Until, RunToGoal),
-        ]),
-    ]);
+    private void FilmUntil(Func<bool> isDone, TimeSpan deadline) => _run.PassUntil(
+        () =>
+        {
+            Camera.Offer();
+            return isDone();
+        },
+        deadline);
 
-    private void SetPaused(CommandContext c, bool isPaused)
+    /// <summary>Slow motion has no effect here: the page plays each step at a pace that a reader can follow.</summary>
+    private void ControlTime(string command, CommandContext c)
     {
-        Cluster.IsPaused = isPaused;
-        ShowTime(c);
-    }
+        if (command != TimeSyntax.Show.Name)
+        {
+            _isPaused = command == TimeSyntax.Pause.Name || command == TimeSyntax.Until.Name;
+        }
 
-    private void ShowTime(CommandContext c) => c.Line($"{form.Name} {(Cluster.IsPaused ? "is paused" : "runs in simulated time")}");
+        if (command == TimeSyntax.Until.Name)
+        {
+            RunToGoal(c);
+        }
+
+        c.Line($"{_run.Subject.Form.Name} {(_isPaused ? "is paused" : "runs in simulated time")}");
+    }
 
     private void RunToGoal(CommandContext c)
     {
-        var goal = TimeGoal.Of(Cluster.Scenario, c.Text("moment"));
-        var words = new TurnWords(Cluster.Scenario, form.Live);
+        var goal = TimeGoal.Of(_run.Subject.Scenario!, c.Text("moment"));
         var steps = new List<SlowStep>();
         var isReached = false;
-        Cluster.TurnTaken += Tell;
-        Cluster.Nodes.RunUntil(() => isReached, Cluster.Run.Now + UsualLimit);
-        Cluster.TurnTaken -= Tell;
+        FilmUntil(HasReachedGoal, Now + UsualLimit);
         TimeText.Show(c, steps.TakeLast(TimeGoal.StepsShown));
-        SetPaused(c, true);
         if (!isReached)
         {
             throw new CommandFailed($"No {goal.Name} came in time.");
         }
 
-        void Tell(TurnSeen turn)
+        bool HasReachedGoal()
         {
-            if (words.Of(turn.AsHappening()) is { } told)
+            foreach (var turn in _run.Now.Scene.Told.Value)
             {
-                steps.Add(new SlowStep(steps.Count, (long)Cluster.Run.Now.TotalMicroseconds, told));
+                steps.Add(new SlowStep(steps.Count, _run.Now.Scene.Time, turn));
                 isReached |= goal.IsIt(steps[^1]);
             }
+
+            return isReached;
         }
     }
 }

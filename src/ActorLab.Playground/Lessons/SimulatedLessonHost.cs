@@ -1,81 +1,73 @@
+using System.Text.Json.Nodes;
+
 namespace ActorLab.Playground;
 
-/// <summary>Runs the commands of one lesson without any process or thread, and knows which steps can run that way.</summary>
-/// <param name="lesson">The lesson.</param>
-/// <param name="console">That of its scenario; null if it has none, or the simulator cannot run it.</param>
-/// <param name="find">The algorithm for the name that a <c>lab</c> command is given.</param>
-/// <param name="report">Tells the page how far a step is.</param>
-internal sealed class SimulatedLessonHost(
-    LessonPlan lesson, SimulatedConsole? console, Func<string, AlgorithmSet> find, Action<string> report) : ILessonHost, ILessonSetUp
+/// <summary>Runs a lesson on an algorithm: in the checker, and on simulated nodes in place of real ones.</summary>
+internal sealed class SimulatedLessonHost : BrowserLessonHost
 {
-    public PaletteSet Palettes => console?.Palettes ?? new([]);
+    private readonly ModelPalette _model;
+    private readonly LabCommandRuns _lab;
+    private readonly Lazy<SimulatedConsole> _console;
 
-    private List<LessonStep> Runnable => field ??= FindRunnable();
-
-    public bool CanRun(LessonStep step) => Runnable.Contains(step);
-
-    public Task<IReadOnlyList<Output>> Run(string line, CancellationToken stopped)
+    /// <param name="source">The lesson's file on the site.</param>
+    /// <param name="find">The algorithm that has a scenario or model of some name.</param>
+    /// <param name="report">Tells the page how far a step is.</param>
+    public SimulatedLessonHost(JsonNode source, Func<string, AlgorithmSet> find, Action<string> report)
+        : base(report)
     {
-        report(line);
-        var outputs = new List<Output>();
-        try
+        _model = new ModelPalette(find);
+        _lab = new LabCommandRuns(Reel, name => find(name) is { All.IsEmpty: false } own ? own : find(source.TextOrNull("owner") ?? ""));
+        _console = new(() =>
         {
-            if (LabSubcommands.IsLabCommand(line))
-            {
-                var words = CommandLine.Split(line);
-                return Task.FromResult(InProcessLab.Run(find(words[2]), words, report));
-            }
+            var setup = Setup.Read(source["setup"] ?? throw new BadInput("This lesson has no nodes."));
+            return new SimulatedConsole(WatchedRun.Of(find(setup.Name), setup), Reel);
+        });
+    }
 
-            console!.Run(line, outputs.Add);
-            outputs.Add(new Output.Exit(ExitCode.Success));
-        }
-        catch (Exception refusal) when (refusal is BadInput or FormatException or CommandFailed)
+    public override PaletteSet Palettes => new([_model.Palette]);
+
+    public override Reel Reel => _model.Reel;
+
+    public override bool Introduce(LessonStep step)
+    {
+        switch (step.Commands[0])
         {
-            outputs.Add(new Output.Error(refusal.Message));
-            outputs.Add(new Output.Exit(refusal is CommandFailed ? ExitCode.Failed : ExitCode.BadInput));
+            case { IsForModel: true }:
+                return _model.Introduce(step);
+            case { IsForLab: true, Line: var line }:
+                return _lab.Introduce(CommandLine.Split(line));
+            default:
+                _console.Value.Camera.Shoot();
+                return true;
         }
-
-        return Task.FromResult<IReadOnlyList<Output>>(outputs);
     }
 
-    public Task Wait(TimeSpan time, CancellationToken stopped)
+    protected override void Execute(string line, Action<Output> write)
     {
-        console?.Wait(time);
-        return Task.CompletedTask;
-    }
-
-    /// <summary>Refuses nothing: a step with a command that is unknown here is only explained.</summary>
-    public void RequireKnown(LessonPlan plan, PaletteSet palettes)
-    {
-    }
-
-    public string? WhyNot(LessonPlan plan, bool hasNodes) => null;
-
-    public LessonStep? StepFor(LessonPlan plan) => null;
-
-    /// <summary>Console commands build on each other, so none runs after a step whose console commands were left out.</summary>
-    private List<LessonStep> FindRunnable()
-    {
-        var steps = new List<LessonStep>();
-        var usable = console;
-        foreach (var step in lesson.Steps)
+        switch (new LessonCommand(line, 0))
         {
-            if (step.Commands.All(command => command.IsForLab ? CanRunLab(command.Line) : usable?.Knows(command.Line) == true))
-            {
-                steps.Add(step);
-            }
-            else if (step.Commands.Any(command => !command.IsForLab))
-            {
-                usable = null;
-            }
-        }
+            case { IsForModel: true }:
+                var (palette, name, given) = Commands.Parse(line, Palettes, []);
+                Palettes.Find(palette, name).Command.Handler!(given.WritingTo(write), CancellationToken.None).GetAwaiter().GetResult();
+                break;
+            case { IsForLab: true }:
+                foreach (var output in _lab.Run(CommandLine.Split(line), Report))
+                {
+                    write(output);
+                }
 
-        return steps;
+                break;
+            default:
+                _console.Value.Run(line, write);
+                break;
+        }
     }
 
-    private bool CanRunLab(string line)
+    protected override void Pass(TimeSpan time)
     {
-        var words = CommandLine.Split(line);
-        return InProcessLab.CanRun(new AlgorithmSet(() => find(words[2]).All), words);
+        if (_console.IsValueCreated)
+        {
+            _console.Value.Wait(time);
+        }
     }
 }

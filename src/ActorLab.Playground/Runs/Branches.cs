@@ -30,6 +30,17 @@ internal abstract class Branches<TMoment>
         _at = _branch.Count - 1;
     }
 
+    /// <summary>Shows a moment of any branch.</summary>
+    public void Show(TMoment moment)
+    {
+        if (_branch.ElementAtOrDefault(moment.Number) != moment)
+        {
+            Choose(_tips.FindIndex(tip => tip.Path().Contains(moment)));
+        }
+
+        _at = moment.Number;
+    }
+
     /// <summary>Goes on from the moment that is shown. A move that has not been made there before begins a branch.</summary>
     /// <exception cref="BadInput">It is not possible now.</exception>
     public void Take(string move)
@@ -41,8 +52,7 @@ internal abstract class Branches<TMoment>
         }
         else if (from.Next.Find(next => next.Move == move) is { } known)
         {
-            Choose(_tips.FindIndex(tip => tip.Path().Contains(known)));
-            _at = known.Number;
+            Show(known);
         }
         else
         {

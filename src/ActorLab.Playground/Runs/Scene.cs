@@ -41,6 +41,9 @@ internal sealed record Scene
 
     public IReadOnlyList<Flight> Flights { get; init; } = [];
 
+    /// <summary>Whether the step that led here lost a message.</summary>
+    public bool HasLostMessage { get; init; }
+
     public IReadOnlyList<RunningTimer> Timers { get; init; } = [];
 
     /// <summary>The turns since the scene before.</summary>

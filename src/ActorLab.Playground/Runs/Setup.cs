@@ -47,6 +47,25 @@ internal sealed record Setup(string Name, bool IsSteered, Dictionary<string, int
     /// </summary>
     public JsonObject? Origin { get; init; }
 
+    /// <summary>The only properties that a steered run checks; empty for all.</summary>
+    public Seq<string> Properties { get; init; }
+
+    /// <summary>If it is given, <see cref="Values"/> are those of its form, and the other settings have no effect.</summary>
+    public ClusterLayout? Cluster { get; init; }
+
+    /// <summary>Reads words such as <c>acceptors=3</c>.</summary>
+    /// <exception cref="BadInput">A parameter is unknown or out of range.</exception>
+    public static Dictionary<string, int> ValuesOf(string name, Seq<ScenarioParameter> parameters, IEnumerable<string> pairs)
+    {
+        var given = new Dictionary<string, string>();
+        foreach (var parts in pairs.Select(pair => pair.Split('=', 2, StringSplitOptions.TrimEntries)))
+        {
+            given[parts[0]] = parts.ElementAtOrDefault(1) ?? "";
+        }
+
+        return CheckCommand.Values(name, parameters, given);
+    }
+
     /// <exception cref="FormatException">It is not a setup.</exception>
     public static Setup Read(JsonNode json)
     {
@@ -68,6 +87,8 @@ internal sealed record Setup(string Name, bool IsSteered, Dictionary<string, int
             World = WorldOf(json.Object("world")),
             File = json.TextOrNull("file"),
             Origin = json["origin"] is null ? null : json.Object("origin"),
+            Properties = [.. json.List("properties").Texts("properties")],
+            Cluster = json["cluster"] is null ? null : ClusterLayout.Read(json.Object("cluster")),
         };
     }
 
@@ -94,6 +115,8 @@ internal sealed record Setup(string Name, bool IsSteered, Dictionary<string, int
         },
         ["file"] = File,
         ["origin"] = Origin?.DeepClone(),
+        ["properties"] = Properties.IsEmpty ? null : Properties.ToJson(),
+        ["cluster"] = Cluster?.ToJson(),
     };
 
     private static int ValueOf(JsonObject values, string name) => values.Number(name) is >= int.MinValue and <= int.MaxValue and var value

@@ -8,15 +8,16 @@ internal sealed class Subject
     /// <param name="algorithms">The algorithm that it belongs to; none for a textbook model.</param>
     /// <param name="name">As it was asked for.</param>
     /// <param name="scenario">Null for a model over shared variables.</param>
-    public Subject(AlgorithmSet algorithms, string name, Scenario? scenario)
+    /// <param name="builtBy">The form that has built the scenario, if one has.</param>
+    public Subject(AlgorithmSet algorithms, string name, Scenario? scenario, ClusterForm? builtBy = null)
     {
         var original = algorithms.FamilyName(name).Split(':')[0];
         Family = CheckFamily.Find(algorithms, name);
         Scenario = scenario;
         Nodes = scenario?.Nodes ?? [];
-        Palette = original;
+        Palette = builtBy?.Name ?? original;
         Forms = [.. algorithms.All.SelectMany(algorithm => algorithm.Forms).OrderBy(form => form.Test.Family?.Name != original)];
-        Form = Forms.FirstOrDefault() ?? new ClusterForm(original, Family.Summary, _ => scenario!);
+        Form = builtBy ?? Forms.FirstOrDefault() ?? new ClusterForm(original, Family.Summary, _ => scenario!);
         _words = scenario is null ? null : new TurnWords(scenario, Form.Live);
     }
 

@@ -11,10 +11,20 @@ internal sealed record CheckerSetup(CheckTarget Target, Model? Model)
     /// <exception cref="BadInput">The setup makes no sense.</exception>
     public static CheckerSetup Of(AlgorithmSet algorithms, Setup setup)
     {
+        if (setup.Cluster is not null)
+        {
+            throw new BadInput("The checker cannot explore a lesson's nodes. Open the algorithm from the front page instead.");
+        }
+
         var target = CheckFamily.Find(algorithms, setup.Name).With(setup.Values, setup.World);
         if (setup.Origin is not null && target.Scenario is { } scenario)
         {
             target = target with { Scenario = scenario with { Workload = AskedOperations.OfOrigin(algorithms, setup) } };
+        }
+
+        if (!setup.Properties.IsEmpty)
+        {
+            target = WithOnly(setup.Properties, target);
         }
 
         var family = target.Scenario is null ? algorithms.Models.First(model => model.Name == setup.Name) : null;
@@ -30,4 +40,12 @@ internal sealed record CheckerSetup(CheckTarget Target, Model? Model)
         Target.Replay([.. NewWalker().Follow(moves).Select(step => step.Ordinal)], null).Story;
 
     public List<string> MovesOf(Story story) => NewWalker().Follow(story.Ordinals).ConvertAll(step => step.Move);
+
+    private static CheckTarget WithOnly(Seq<string> names, CheckTarget target)
+    {
+        var scenario = target.Scenario ?? throw new BadInput("A model without roles is always checked for all its properties.");
+        Seq<Property> chosen = [.. names.Distinct().Select(name => target.Properties.FirstOrDefault(property => property.Name == name)
+            ?? throw new BadInput(Suggest.Unknown("property", name, target.Properties.Select(property => property.Name))))];
+        return target with { Properties = chosen, Scenario = scenario with { Properties = chosen } };
+    }
 }

@@ -47,6 +47,7 @@ internal sealed class WorldScenes(Subject subject, CheckerSetup checker, Walker 
         var scene = from.Scene with
         {
             Turns = [.. step.Boots.Add(step).Where(one => one.Counts).Select(one => one.Turn).OfType<Happening>()],
+            HasLostMessage = step.Kind is StepKind.Drop or StepKind.Lost,
             Told = new(() => StepWords.Tell(subject, step)),
             Lines = new(() => LinesOf(step)),
         };

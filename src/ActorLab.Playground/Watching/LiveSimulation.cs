@@ -13,6 +13,9 @@ internal sealed class LiveSimulation
     /// <summary>A message that waits for a disk has no number yet. Its id is made from its turn and its place in that turn.</summary>
     private const long IdsPerTurn = 1 << 16;
 
+    /// <summary>Noon of 1 January 2026 in Unix microseconds, so that clocks show a time of day as real ones do.</summary>
+    private const long ClusterEpoch = 1_767_268_800_000_000;
+
     private readonly Subject _subject;
     private readonly SimulatorSetup _setup;
     private readonly SimulationRun _run;
@@ -30,8 +33,18 @@ internal sealed class LiveSimulation
         _setup = setup;
         _commands = commands;
         var options = setup.Options with { Watch = See, WatchUndone = one => Undone = Undone.Add(one) };
-        _nodes = new SimulatedNodes(commands.Form, setup.Scenario, options) { LastOperation = OperationsBefore };
+        var isCluster = setup.Form is not null;
+        _nodes = new SimulatedNodes(commands.Form, setup.Scenario, options)
+        {
+            LastOperation = isCluster ? 0 : OperationsBefore,
+            PrefersLeader = isCluster,
+        };
         _run = _nodes.Run;
+        if (isCluster)
+        {
+            Array.ForEach(_run.Places.Nodes, node => node.Clock.Epoch = ClusterEpoch);
+        }
+
         _standings = new RunStandings(subject, setup.Options.Properties ?? [], _run);
         _nodes.Verdicts = () => _standings.Verdicts(IsDisturbed);
         RunTo(0);
@@ -243,7 +256,7 @@ internal sealed class LiveSimulation
 
     private string? Ending()
     {
-        if (_run.IsOutsideAssumption)
+        if (_run.IsOutsideAssumption && !_setup.Options.OutlivesAssumption)
         {
             return $"The run ends, because the algorithm assumes what is no longer true: {_setup.Scenario.Assumption!.Claim}";
         }

@@ -22,11 +22,19 @@ internal sealed record SimulatorSetup(Scenario Scenario, SimulationOptions Optio
 
     private static readonly TimeSpan BesideLoad = TimeSpan.FromMilliseconds(400);
 
+    /// <summary>The form that has built the scenario, for a run with a <see cref="ClusterLayout"/>.</summary>
+    public ClusterForm? Form { get; private init; }
+
     public bool HasEnd => Options.VirtualTime != Endless;
 
     /// <exception cref="BadInput">The setup makes no sense.</exception>
     public static SimulatorSetup Of(AlgorithmSet algorithms, Setup setup)
     {
+        if (setup.Cluster is { } layout)
+        {
+            return OfCluster(layout.FormIn(algorithms), layout, setup.Values);
+        }
+
         if (setup.File is { } text)
         {
             var (kept, again) = LabFiles.Read(text, SimulationFile.Load).Rebuild(algorithms);
@@ -53,6 +61,20 @@ internal sealed record SimulatorSetup(Scenario Scenario, SimulationOptions Optio
     private static SimulationOptions Calm(SimulationOptions options) => options.Clients is { } load
         ? options with { WorkloadWithin = BesideLoad, Clients = load.Think.Most < CalmPause.Most ? load with { Think = CalmPause } : load }
         : options with { WorkloadWithin = CalmWorkload };
+
+    private static SimulatorSetup OfCluster(ClusterForm form, ClusterLayout layout, Dictionary<string, int> values)
+    {
+        var scenario = form.For(new ScenarioRequest(NodeId.Range(layout.Nodes).Select(node => node.Name), values, layout));
+        var options = new SimulationOptions
+        {
+            VirtualTime = Endless,
+            Network = new NetworkOptions { Tail = 0 },
+            Properties = layout.IsJudged ? scenario.Properties : [],
+            IsTrial = true,
+            OutlivesAssumption = true,
+        };
+        return new SimulatorSetup(scenario with { Workload = [] }, options, null) { Form = form };
+    }
 
     private static SimulatorSetup OfMutant(AlgorithmSet algorithms, Setup setup)
     {

@@ -29,7 +29,7 @@ internal sealed class WatchedRun : Run
         : base(setup, subject)
     {
         _simulator = simulator;
-        _commands = SimulatedCommands.ForWatching(subject);
+        _commands = simulator.Form is { } form ? new SimulatedCommands(form, subject.Nodes) : SimulatedCommands.ForWatching(subject);
         _live = new LiveSimulation(subject, simulator, _commands);
         Begin(_live.Look(null, [], null));
     }
@@ -43,7 +43,7 @@ internal sealed class WatchedRun : Run
     public static WatchedRun Of(AlgorithmSet algorithms, Setup setup)
     {
         var simulator = SimulatorSetup.Of(algorithms, setup);
-        return new WatchedRun(setup, new Subject(algorithms, setup.Name, simulator.Scenario), simulator);
+        return new WatchedRun(setup, new Subject(algorithms, setup.Name, simulator.Scenario, simulator.Form), simulator);
     }
 
     /// <summary>The line of a move; null if it only lets time pass.</summary>
@@ -88,6 +88,20 @@ internal sealed class WatchedRun : Run
 
         Take(Now.Scene.NextChange == Now.Scene.NextDue ? TimePasses : TimedMove.Of(Now.Scene.Time, RoundWaits));
         return true;
+    }
+
+    /// <summary>Lets time pass until the deadline, or until a condition holds, which is asked once after each moment.</summary>
+    public void PassUntil(Func<bool> isDone, TimeSpan deadline)
+    {
+        var end = deadline.Ticks / TimeSpan.TicksPerMicrosecond;
+        while (Now.Scene.Ending is null && Now.Scene.Time < end)
+        {
+            Take(Now.Scene.NextDue <= end ? TimePasses : TimedMove.Of(end, ""));
+            if (isDone())
+            {
+                return;
+            }
+        }
     }
 
     /// <summary>Only the commands and the time of the end: a link still opens when the simulator takes other steps in between.</summary>

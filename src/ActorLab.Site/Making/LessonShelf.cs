@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorLab.Cluster;
+using ActorLab.Console;
 
 namespace ActorLab.Playground;
 
@@ -7,41 +8,75 @@ namespace ActorLab.Playground;
 internal static class LessonShelf
 {
     /// <returns>The list for the gallery, in the course's order.</returns>
-    public static JsonArray Add(Inputs inputs, StaticSite site, Course course, JsonNode holders)
+    public static JsonArray Add(Inputs inputs, StaticSite site, Course course, JsonNode holders) => course.All.ToJson(plan =>
+    {
+        site.Add($"lessons/{plan.Name}.json", () => FileOf(inputs, SourceOf(course, plan), holders).ToJsonString());
+        return new JsonObject { ["name"] = plan.Name, ["title"] = plan.Title, ["steps"] = plan.Steps.Count };
+    });
+
+    /// <summary>With its first state and picture, the page can show the first step while the engine loads.</summary>
+    private static JsonObject FileOf(Inputs inputs, JsonObject source, JsonNode holders)
     {
         var engine = new Engine(inputs.Read, _ => { });
-        engine.Ask(new JsonObject { ["do"] = "use", ["holders"] = holders.DeepClone() }.ToJsonString());
-        return course.All.ToJson(plan =>
+        Ask(new() { ["do"] = "use", ["holders"] = holders.DeepClone() });
+        var first = Ask(new() { ["do"] = "lesson", ["command"] = "start", ["source"] = source.DeepClone() });
+        return new JsonObject
         {
-            var start = new JsonObject { ["do"] = "lesson", ["command"] = "start", ["source"] = SourceOf(course, plan) };
-            var first = JsonNode.Parse(engine.Ask(start.ToJsonString()))!;
-            var runnable = first.Count("runnable") ?? throw new InvalidOperationException($"{plan.Name}: {first["error"]}");
+            ["source"] = source,
+            ["packs"] = new JsonArray("whole", "exhibits", "commands"),
+            ["first"] = first,
+            ["shot"] = first["shots"] is null ? null : Ask(new() { ["do"] = "lesson", ["command"] = "shot" }),
+        };
 
-            // With its first state, the page can ask the first question while the engine loads.
-            site.Add($"lessons/{plan.Name}.json", () => new JsonObject { ["start"] = start, ["first"] = first }.ToJsonString());
-            return new JsonObject { ["name"] = plan.Name, ["title"] = plan.Title, ["steps"] = plan.Steps.Count, ["runnable"] = runnable };
-        });
+        JsonNode Ask(JsonObject request)
+        {
+            var answer = JsonNode.Parse(engine.Ask(request.ToJsonString()))!;
+            return answer["error"] is { } error ? throw new InvalidOperationException($"{source["name"]}: {error}") : answer;
+        }
     }
 
     private static JsonObject SourceOf(Course course, LessonPlan plan)
     {
         var owner = ClassicList.All.FirstOrDefault(algorithm => algorithm.Lessons.Any(lesson => lesson.Name == plan.Name));
+        var form = owner?.Forms.FirstOrDefault(known => known.Name == course.ScenarioOf(plan));
         return new JsonObject
         {
             ["name"] = plan.Name,
             ["text"] = (owner?.Lessons ?? Models.ModelList.Lessons).First(lesson => lesson.Name == plan.Name).Text(),
             ["owner"] = owner?.Families.FirstOrDefault()?.Name,
-            ["form"] = course.ScenarioOf(plan),
-            ["settings"] = SettingsOf(owner?.OnCluster ?? []),
+            ["setup"] = form is null ? null : SetupOf(form.Test.Family ?? owner!.Families[0], form, plan).ToJson(),
             ["next"] = course.After(plan)?.Name,
         };
     }
 
-    /// <summary>The defaults of real nodes that these forms read, as HOCON.</summary>
-    private static string SettingsOf(Seq<ClusterForm> forms)
+    /// <summary>The watched run that has the roles which the lesson starts on real nodes.</summary>
+    private static Setup SetupOf(ScenarioFamily family, ClusterForm form, LessonPlan plan)
     {
-        var defaults = LabHocon.Defaults();
-        var lines = forms.SelectMany(form => form.ShapedBy).Select(key => $"{key} = {LabHocon.Quote(defaults.GetString(key))}\n");
-        return $"{{\n{string.Concat(lines)}}}";
+        var pairs = LabSubcommands.ValuesOf("--set", [.. plan.Run]).SelectMany(word => word.Split(','));
+        var values = Setup.ValuesOf(form.Name, form.Parameters, pairs);
+        var settings = new NotedSettings(new HoconSettings(LabHocon.Defaults()));
+        form.For(new ScenarioRequest(NodeId.Range(plan.Nodes).Select(node => node.Name), values, settings));
+        var isJudged = plan.Commands.Any(command => CommandLine.Split(command.Line) is ["live", "verdict", ..]);
+        return new Setup(family.Name, false, values) { Cluster = new ClusterLayout(form.Name, plan.Nodes, isJudged, settings.Read) };
+    }
+
+    /// <summary>Notes the settings that a form reads, as a <see cref="ClusterLayout"/> has them.</summary>
+    private sealed class NotedSettings(ISettings real) : ISettings
+    {
+        public JsonObject Read { get; } = [];
+
+        public TimeSpan Time(string key) => TimeSpan.FromMicroseconds(Note(key, (long)real.Time(key).TotalMicroseconds));
+
+        public long Bytes(string key) => Note(key, real.Bytes(key));
+
+        public int Number(string key) => (int)Note(key, real.Number(key));
+
+        public bool Switch(string key) => Note(key, real.Switch(key) ? 1 : 0) == 1;
+
+        private long Note(string key, long value)
+        {
+            Read[key] = value;
+            return value;
+        }
     }
 }

@@ -2,7 +2,9 @@
 import { offer, openSheet } from "../base/dialogs.js";
 import { button, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
-import { showLesson } from "../run/lesson-view.js";
+import { LessonStage } from "../run/lesson-stage.js";
+import { spotlight } from "../run/spotlight.js";
+import { showLesson } from "./lesson-panel.js";
 
 /**
  * @typedef {{name: string, title: string, whyNot: string | null}} Offer
@@ -20,6 +22,8 @@ export class LabLesson extends HTMLElement {
   #state;
   /** @type {AbortController | undefined} */
   #running;
+  /** For the steps that run in the checker. It is shown instead of the nodes. */
+  #stage = new LessonStage(number => this.#shotAt(number));
   #lab;
 
   /** @param {import("./lab-backend.js").LabBackend} lab */
@@ -28,6 +32,7 @@ export class LabLesson extends HTMLElement {
     this.#lab = lab;
     this.className = "lesson panel";
     this.hidden = true;
+    this.#stage.view.side.hidden = true;
   }
 
   /** The prompt and other pages move the lesson too, and so does a command of the step that the student gives by hand. */
@@ -49,9 +54,28 @@ export class LabLesson extends HTMLElement {
     }
   }
 
+  /** @param {number} number */
+  async #shotAt(number) {
+    const { data, error } = await this.#call("shot", { number: `${number}` });
+    if (!data) throw new Error(error);
+    return /** @type {import("../run/shots.js").Shot} */ (/** @type {unknown} */ (data));
+  }
+
+  /** @type {(before: State["lesson"], lesson: State["lesson"]) => void} */
+  #showStage(before, lesson) {
+    const shown = lesson?.phase === "finished" ? undefined : lesson;
+    if (!shown?.shots) this.#stage.view.remove();
+    else if (!this.#stage.view.isConnected) this.parentElement?.after(this.#stage.view);
+    spotlight(shown?.look ?? []);
+    if (!shown || JSON.stringify([before?.title, before?.shots]) === JSON.stringify([shown.title, shown.shots])) return;
+    this.#stage.backend.forget();
+    this.#stage.show(shown, true).catch(error => this.querySelector("[role=alert]")?.replaceChildren(messageOf(error)));
+  }
+
   async #refresh() {
     const { data } = await this.#call("state", this.#state ? { known: `${this.#state.version}` } : {});
     if (!data || data.version === this.#state?.version) return;
+    this.#showStage(this.#state?.lesson, data.lesson);
     this.#state = data;
     this.opener.hidden = false;
     this.hidden = !data.lesson;

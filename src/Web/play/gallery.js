@@ -57,11 +57,8 @@ const rowOf = (href, { name, summary }) => entry([href, name, summary], make("a"
 /** @param {boolean} isLock */
 const modelRows = isLock => index.models.filter(model => model.isLock === isLock).map(model => rowOf(`#${model.name}`, model));
 
-const lessonRows = () => index.lessons.map(({ name, title, steps, runnable }, place) => rowOf(`#lesson/${name}`, {
-  name: `${place + 1}. ${title}`,
-  summary: runnable === steps ? `${steps} steps`
-    : `${runnable ? steps - runnable : "All"} of its ${steps} steps need real processes: lab learn ${name}`,
-}));
+const lessonRows = () => index.lessons.map(({ name, title, steps }, place) =>
+  rowOf(`#lesson/${name}`, { name: `${place + 1}. ${title}`, summary: `${steps} steps` }));
 
 /**
  * @param {"topics" | "entries"} kind
@@ -119,7 +116,7 @@ const welcome = () => make("div", { class: "welcome" },
     make("p", { class: "pitch" }, "Follow each message, crash a node, split the network, and go back in time. ",
       "The C# that runs here in your browser also runs on an Akka.NET cluster."),
     make("p", { class: "begin" }, make("a", { href: "#raft" }, "Start with Raft"), make("a", { href: `#${AKKA}` }, "Split an Akka cluster"),
-      make("a", { href: `#lesson/${index.lessons.find(lesson => lesson.runnable === lesson.steps)?.name}` }, "Try a lesson"))),
+      make("a", { href: `#lesson/${index.lessons[0].name}` }, "Try a lesson"))),
   exampleOf("paxos"));
 
 export function gallery() {

@@ -16,7 +16,7 @@ export class RunHistory {
   /** @returns {import("./types.js").Link | undefined} What the entry that has just been entered showed before. */
   enter() {
     this.#keep();
-    if (!history.state?.key) history.replaceState({ key: `${PREFIX}${Date.now()} ${Math.random()}` }, "");
+    if (!history.state?.key) history.replaceState({ ...history.state, key: `${PREFIX}${Date.now()} ${Math.random()}` }, "");
     this.#current = history.state.key;
     try {
       return JSON.parse(sessionStorage.getItem(this.#current) ?? "null") ?? undefined;

@@ -1,41 +1,206 @@
-// A lesson of the course. An engine of its own holds it, runs its steps and judges them; this passes on the reader's clicks.
-import { button, make } from "../base/dom.js";
+// A lesson as a tour: one thought beside the stage. It stays open while the reader explores, until another lesson is opened.
+import { button, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
-import { showLesson } from "../run/lesson-view.js";
-import { Engine, Stopped } from "./engine.js";
+import { LessonStage } from "../run/lesson-stage.js";
+import { prose, thoughtOf, transcriptOf } from "../run/lesson-view.js";
+import { spotlight } from "../run/spotlight.js";
+import { Stopped } from "./engine.js";
+import { LessonRun } from "./lesson-run.js";
+import { addressOf } from "./links.js";
+import { keepProgress, readProgress } from "./progress.js";
 import { index, loadJson } from "./site.js";
 
 /** @typedef {import("../run/lesson-view.js").Lesson} Lesson */
-/** @typedef {{start: {source: {owner?: string}}, first: Lesson}} LessonFile The request that opens a lesson, and its answer. */
-/** @typedef {{answered: Record<string, unknown>[], lesson: Lesson}} Progress Steps are deterministic, so a worker catches up from the requests. */
 
-/**
- * Another engine might not reach the same step from the same requests, so its progress is kept apart.
- * @param {string} name Of a lesson.
- */
-const keyOf = name => `actorlab.lesson.1 ${name} ${index.packs.whole.file}`;
+class Tour {
+  #panel = make("section", { "class": "lesson panel", "aria-label": "Lesson" });
+  #status = make("p", { role: "alert", class: "hint" });
+  #evidence = make("details", { class: "evidence" });
+  /** The index of the state that is shown. */
+  #place = 0;
+  /** Counts the reader's actions. One that has been overtaken draws nothing more. */
+  #actions = 0;
+  #file;
+  #run;
+  #stage;
 
-/**
- * @param {LessonFile} file
- * @returns {Progress | undefined} Where this tab left the lesson, unless its text has changed.
- */
-function progressOf({ start, first }) {
-  try {
-    const kept = JSON.parse(sessionStorage.getItem(keyOf(first.name)) ?? "null");
-    return kept && kept.lesson.phase !== "finished" && JSON.stringify(kept.answered[0]) === JSON.stringify(start) ? kept : undefined;
-  } catch {
-    return undefined;
+  /** @param {import("./lesson-run.js").LessonFile} file */
+  constructor(file) {
+    this.name = file.first.name;
+    this.#file = file;
+    this.#run = new LessonRun(file);
+    this.#stage = new LessonStage(number => this.#run.shotAt(number));
+    this.element = this.#stage.view;
+    this.element.side.append(this.#panel);
+    this.element.centre.append(this.#evidence);
+  }
+
+  get #lesson() {
+    return this.#run.states[this.#place];
+  }
+
+  /** Runs again the steps that the reader took on an earlier visit. */
+  begin() {
+    const answers = readProgress().lessons[this.name]?.answers ?? [];
+    const run = this.#run;
+    return this.#act(async () => {
+      for (const [place, answer] of answers.slice(0, run.latest.steps - 1).entries()) {
+        this.#draw(run.latest, "waiting");
+        put(this.#status, `Returning to where you were: step ${place + 1} of ${answers.length}…`);
+        await run.run(answer);
+        await run.advance();
+      }
+      await this.#enter(run.states.length - 1);
+    });
+  }
+
+  close() {
+    this.#stage.backend.pause();
+    this.#run.stop();
+  }
+
+  highlight(lesson = this.#lesson) {
+    if (this.element.isConnected) spotlight(lesson.phase === "finished" ? [] : lesson.look);
+  }
+
+  /** @param {() => Promise<unknown>} work */
+  async #act(work) {
+    const action = ++this.#actions;
+    let trouble = "";
+    try {
+      await work();
+    } catch (error) {
+      if (!(error instanceof Stopped)) trouble = messageOf(error);
+    }
+    if (action !== this.#actions) return;
+    this.#draw(this.#lesson);
+    put(this.#status, trouble || this.#lesson.note);
+  }
+
+  /** @param {number} place A step that asks nothing of the reader runs at once. */
+  async #enter(place) {
+    this.#place = place;
+    const { phase, challenge } = this.#lesson;
+    this.#draw(this.#lesson, "waiting");
+    await this.#stage.show(this.#lesson, false);
+    if (phase === "ready" && !challenge) await this.#runStep();
+  }
+
+  /** @param {number | null} answer The explanation waits until the stage has shown what happens. */
+  async #runStep(answer = null) {
+    /** @type {Lesson} */
+    const running = { ...this.#lesson, phase: "running", answer };
+    this.#draw(running, "waiting");
+    if (this.#run.isStarting) put(this.#status, "Starting .NET in your browser…");
+    this.#run.onProgress = text => put(this.#status, text);
+    await this.#run.run(answer);
+    this.#draw(running, "playing");
+    await this.#stage.show(this.#lesson, true);
+  }
+
+  async #next() {
+    if (this.#lesson === this.#run.latest) {
+      this.#draw(this.#lesson, "waiting");
+      await this.#run.advance();
+      this.#keep();
+    }
+    await this.#enter(this.#place + 1);
+  }
+
+  #startOver() {
+    this.close();
+    this.#stage.backend.forget();
+    this.#run = new LessonRun(this.#file);
+    this.#keep();
+    return this.#enter(0);
+  }
+
+  #keep() {
+    const hasEnded = this.#run.latest.phase === "finished";
+    const answers = hasEnded ? [] : this.#run.states.slice(0, -1).map(state => state.answer ?? null);
+    keepProgress(progress => {
+      progress.lessons[this.name] = { answers, isFinished: hasEnded || progress.lessons[this.name]?.isFinished };
+      progress.lastLesson = this.name;
+    });
+  }
+
+  /** @param {string | null} [goal] Opens the moment that is shown as a run of its own, which leads back here. */
+  async #explore(goal) {
+    const { backend, view } = this.#stage;
+    const lesson = { name: this.name, goal: goal ?? undefined };
+    backend.pause();
+    history.pushState({ lesson }, "", await addressOf({ saved: backend.frame?.play?.saved, hidesFigure: Boolean(view.state.hidden) }));
+    dispatchEvent(new HashChangeEvent("hashchange"));
+  }
+
+  /** @type {(lesson: Lesson, activity?: "waiting" | "playing") => void} */
+  #draw(lesson, activity) {
+    const { title, number, steps, phase, challenge } = lesson;
+    const hadFocus = this.#panel.contains(document.activeElement);
+    const kinds = this.#stage.backend.scenario?.traits?.messages;
+    const isOpen = !activity && (phase === "predict" || phase === "ready");
+    const body = make("div", { class: "scroll", tabindex: 0 }, phase === "finished" ? this.#ending(lesson) : [
+      thoughtOf(activity ? { ...lesson, phase: "running" } : lesson, choice => this.#act(() => this.#runStep(choice)), kinds),
+      isOpen && challenge && make("p", { class: "challenge" }, prose(challenge, kinds), " ", button("Try it yourself", () => this.#explore(challenge))),
+    ]);
+    put(this.#status);
+    put(this.#panel,
+      make("div", { class: "head" }, make("h2", {}, title), make("span", { class: "hint" }, `Step ${number} of ${steps}`),
+        button("Start over", () => this.#act(() => this.#startOver()), { class: "hint" })),
+      make("progress", { "max": steps, "value": number, "aria-label": "Progress" }), body, this.#status,
+      make("div", { class: "head" }, this.#buttons(lesson, activity)));
+    this.#panel.dataset.phase = activity ?? phase;
+    this.#showEvidence(lesson);
+    this.highlight(lesson);
+    if (phase === "seen") body.scrollTop = body.scrollHeight;
+    if (hadFocus) /** @type {HTMLElement} */ (this.#panel.querySelector(".primary") ?? body).focus({ preventScroll: true });
+  }
+
+  /** @param {Lesson} lesson It is scrolled to the last line that the step looked for. */
+  #showEvidence(lesson) {
+    const transcript = transcriptOf(lesson.shots ? lesson : { ...lesson, phase: "ready" });
+    put(this.#evidence, make("summary", {}, "The commands, and the output that was checked"), transcript);
+    this.#evidence.open = !lesson.isStepped;
+    if (!transcript) return;
+    const mark = [...transcript.querySelectorAll(".good:first-child")].at(-1);
+    transcript.scrollTop = mark ? (mark.parentElement ?? mark).getBoundingClientRect().bottom - transcript.getBoundingClientRect().bottom + 8 : 0;
+  }
+
+  /** @param {Lesson} lesson */
+  #ending({ summary, next }) {
+    const following = index.lessons.find(known => known.name === next);
+    return [
+      make("h3", {}, "The end"), make("p", {}, summary),
+      following && make("p", {}, "Next: ", make("a", { href: `#lesson/${next}` }, following.title)),
+      make("p", {}, "To take this lesson on your own machine: ", make("code", {}, `lab learn ${this.name}`)),
+    ];
+  }
+
+  /** @type {(lesson: Lesson, activity?: "waiting" | "playing") => unknown} */
+  #buttons({ phase, shots }, activity) {
+    /** @type {(label: string, work: () => Promise<unknown>, kind?: string) => Element} */
+    const forward = (label, work, kind = "primary") => button(label, () => this.#act(work), { "class": kind, "aria-keyshortcuts": "ArrowRight" });
+    const isBusy = activity === "waiting";
+    const ways = {
+      waiting: () => button("Stop waiting", () => this.#run.stop()),
+      running: () => undefined,
+      playing: () => forward("Skip to the result", () => this.#stage.show(this.#lesson, false), ""),
+      predict: () => forward("Just show me", () => this.#runStep(), ""),
+      ready: () => forward("Show me", () => this.#runStep()),
+      missed: () => forward("Skip this step", () => this.#next()),
+      seen: () => forward("Next", () => this.#next()),
+      finished: () => make("a", { href: "#" }, "All lessons"),
+    };
+    return [
+      button("Back", () => this.#act(() => this.#enter(this.#place - 1)), { "disabled": isBusy || this.#place === 0, "aria-keyshortcuts": "ArrowLeft" }),
+      ways[activity ?? phase](),
+      button("Explore from here", () => this.#explore(), { class: "explore", disabled: isBusy || !shots }),
+    ];
   }
 }
 
-/** @param {Progress} progress */
-function keepProgress({ answered, lesson }) {
-  try {
-    sessionStorage.setItem(keyOf(lesson.name), JSON.stringify({ answered, lesson }));
-  } catch (error) {
-    console.debug("The browser does not keep this lesson's progress.", error);
-  }
-}
+/** @type {Tour | undefined} */
+let tour;
 
 /**
  * @param {Element} room
@@ -44,58 +209,21 @@ function keepProgress({ answered, lesson }) {
  */
 export async function openLesson(room, typed, left) {
   const name = typed.toLowerCase();
-  if (!index.lessons.some(one => one.name === name)) throw new Error(`The playground has no lesson called “${name.slice(0, 60)}”.`);
-  /** @type {LessonFile} */
-  const { start, first } = await loadJson(`lessons/${name}.json`);
+  if (!index.lessons.some(known => known.name === name)) throw new Error(`The playground has no lesson called “${name.slice(0, 60)}”.`);
+  /** @type {import("./lesson-run.js").LessonFile} */
+  const file = await loadJson(`lessons/${name}.json`);
   if (left.aborted) return;
-  const panel = make("section", { "class": "lesson panel", "aria-label": "Lesson" });
-  const place = make("p", { class: "hint" }, "This page has no real nodes. To take the lesson in a lab: ",
-    make("code", {}, `lab learn ${name}`), start.source.owner && [" · ", make("a", { href: `#${start.source.owner}` }, "Watch the algorithm")],
-    " ", button("Start over", startOver));
-  const kept = progressOf({ start, first });
-  let lesson = kept?.lesson ?? first;
-  /** @type {Progress["answered"]} */
-  let answered = kept?.answered ?? [start];
-  let isStarting = true;
-  const engine = new Engine(["whole", "exhibits", "commands"], () => [{ do: "use", holders: index.holders }, ...answered]);
-
-  /** @param {Partial<Lesson>} [passing] What is shown only until the engine answers. */
-  const show = passing => showLesson(panel, { ...lesson, ...passing }, send, () => engine.stop());
-
-  /** @type {import("../run/lesson-view.js").Send} */
-  async function send(command, values) {
-    if (command === "stop" || command === "start") return location.assign(values ? `#lesson/${values.name}` : "#");
-    const request = { do: "lesson", command, ...values };
-    show({ phase: "running", note: isStarting ? "Starting .NET in your browser…" : null });
-    try {
-      lesson = await engine.ask(request, { onProgress: text => panel.querySelector("[role=alert]")?.replaceChildren(text) });
-      answered.push(request);
-      keepProgress({ answered, lesson });
-      isStarting = false;
-      show();
-    } catch (error) {
-      isStarting = true;
-      show({ note: error instanceof Stopped ? null : messageOf(error) });
-    }
+  if (tour?.name !== name) {
+    tour?.close();
+    tour = new Tour(file);
+    tour.begin();
   }
-
-  function startOver() {
-    engine.stop();
-    answered = [start];
-    lesson = first;
-    isStarting = true;
-    keepProgress({ answered, lesson });
-    show();
-  }
-
+  const { element } = tour;
   left.addEventListener("abort", () => {
-    engine.stop();
-    panel.remove();
-    place.remove();
+    element.remove();
+    spotlight([]);
   });
-  document.title = `${first.title} · ActorLab playground`;
-  room.append(panel, place);
-  show();
-  // If the engine cannot start, the reader's first click says so.
-  engine.ask({ do: "use", holders: index.holders }).then(() => { isStarting = false; }, () => {});
+  document.title = `${file.first.title} · ActorLab playground`;
+  room.append(element);
+  tour.highlight();
 }

@@ -2,6 +2,7 @@
 import { make, put } from "../base/dom.js";
 import { headerOf, listenToKeys } from "../run/page.js";
 import { AkkaPlayer } from "./akka-player.js";
+import { LessonDetour } from "./detour.js";
 import { listenForFiles, readRun } from "./files.js";
 import { gallery } from "./gallery.js";
 import { RunHistory } from "./history.js";
@@ -25,6 +26,7 @@ class Playground {
   #akka = new AkkaPlayer(this.#player.notice);
   #front = make("div", { class: "gallery" });
   #lesson = make("div", { class: "classroom stack" });
+  #detour = new LessonDetour(this.#player.backend);
   #history = new RunHistory(this.#player.backend, this.#akka.backend);
   #isEmbedded = new URLSearchParams(location.search).has("embed");
   #leaving = new AbortController();
@@ -33,7 +35,7 @@ class Playground {
     const { bar, notice, backend } = this.#player;
     this.#show(undefined);
     document.body.classList.toggle("embedded", this.#isEmbedded);
-    document.body.append(headerOf("#", bar), notice, make("main", {}, this.#front, this.#lesson, this.#player));
+    document.body.append(headerOf("#", bar), notice, this.#detour, make("main", {}, this.#front, this.#lesson, this.#player));
     try {
       await loadIndex();
     } catch (error) {
@@ -55,7 +57,7 @@ class Playground {
     other.replaceWith(player);
     other.bar.replaceWith(player.bar);
     player.bar.hidden = player.hidden;
-    if (screen && screen !== this.#akka) this.#player.warmUp();
+    if (screen === this.#front || screen === this.#player) this.#player.warmUp();
     if (screen !== this.#front) return;
     document.title = TITLE;
     if (!screen.hasChildNodes()) put(screen, gallery());
@@ -71,6 +73,7 @@ class Playground {
     closeDialogs();
     this.#player.reset();
     this.#akka.reset();
+    this.#detour.show(history.state.lesson);
     try {
       if (hash.toLowerCase().startsWith(LESSON)) {
         this.#show(this.#lesson);
@@ -92,7 +95,7 @@ class Playground {
     if (link.saved?.setup.name === AKKA && !link.folder) {
       this.#show(this.#akka);
       document.title = `Akka.Cluster · ${TITLE}`;
-      return this.#akka.open(isShared ? { saved: link.saved } : link, { isTrusted: resumes || !isShared });
+      return this.#akka.open(isShared ? { saved: link.saved } : link, { isTrusted: resumes || !isShared || !this.#detour.hidden });
     }
     const showsFigure = isShared || this.#isEmbedded ? !link.hidesFigure : undefined;
     this.#show(this.#player);

@@ -49,6 +49,7 @@ export class RunPlayer extends HTMLElement {
   #checker = new RunChecker(this.backend);
   #code = new RunCode(this.backend, this.#checker);
   #valency = new Valency(this.backend, this.#view.state);
+  #settings = button("Settings", () => openSettings(this.backend), { "aria-keyshortcuts": "s" });
   #runTools = make("div", { class: "buttons" });
   #how = make("p", { class: "hint" });
   #ending = make("p", { class: "hint ending" });
@@ -60,7 +61,7 @@ export class RunPlayer extends HTMLElement {
     const { state, verdict, centre, extras, offers, about, console, diagramOpener } = this.#view;
     const share = button("Share", () => openShare(backend, this.#code, Boolean(state.hidden)), { "aria-keyshortcuts": "l" });
     state.opener.ariaKeyShortcuts = "f";
-    put(this.#runTools, button("Settings", () => openSettings(backend), { "aria-keyshortcuts": "s" }), diagramOpener, state.opener);
+    put(this.#runTools, this.#settings, diagramOpener, state.opener);
     put(this.bar, this.#variants, make("div", { class: "buttons" }, this.#runTools, this.#code.opener, share, helpButton(...HELP)));
     about.after(new RunPuzzle(backend, this.#checker, offers));
     verdict.append(this.#ending, this.#code.whose, this.#checker);
@@ -136,6 +137,8 @@ export class RunPlayer extends HTMLElement {
     say(this.#ending, play?.ending ?? (!isSteered && play?.nextDue === undefined ? IDLE : ""));
     if (!about) return;
     this.#setPhase("running");
+    // A lesson's nodes have the roles of a real cluster, for which there are no variants and no checker.
+    for (const part of [this.#variants, this.#settings, this.#checker]) part.hidden = Boolean(play?.saved.setup.cluster);
     this.#view.console.clear();
     this.#view.about.title = about.paper;
     put(this.#view.about, about.givesUp ? [make("b", { class: "bad" }, "Wrong on purpose. It ignores this rule: "), about.givesUp] : about.summary);

@@ -2,7 +2,8 @@
 
 /**
  * @typedef {{name: string, steered?: boolean, values?: Record<string, number>, seed?: number, faults?: string, users?: string,
- *   millis?: number, world?: Record<string, number | boolean>, file?: string, origin?: object, hocon?: string}} Setup
+ *   millis?: number, world?: Record<string, number | boolean>, file?: string, origin?: object, hocon?: string,
+ *   properties?: string[], cluster?: object}} Setup
  * @typedef {{setup: Setup, branches?: string[][], branch?: number, at?: number}} Saved A run, as links keep it.
  * @typedef {{holds?: boolean, sentence: string, way: string[], values: string[]}} Answer What the checker found.
  * @typedef {{file: string, line: number, column: number, endLine: number, endColumn: number, text: string}} Mistake
@@ -19,7 +20,7 @@
  * @typedef {{file: string, assemblies: string[]}} Pack
  * @typedef {{holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
  *   chapters: {title: string, topics: Topic[]}[],
- *   lessons: {name: string, title: string, steps: number, runnable: number}[], packs: Record<string, Pack>}} Index
+ *   lessons: {name: string, title: string, steps: number}[], packs: Record<string, Pack>}} Index
  *
  * @typedef {{name: string, topic: string, title: string, answer: string, values?: Record<string, number>, settings?: string[],
  *   script: string[], shows: string}} Question About Akka.Cluster. Each line of its script is a time in seconds and a command, and the last

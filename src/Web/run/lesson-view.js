@@ -1,5 +1,6 @@
-// Draws a lesson, on the live page and in the playground.
-import { button, make, put } from "../base/dom.js";
+// The words of a lesson's step, on the live page and in the playground.
+import { button, make } from "../base/dom.js";
+import { inkOf } from "../stage/card.js";
 import { elementsOf } from "./output.js";
 
 /**
@@ -12,6 +13,10 @@ import { elementsOf } from "./output.js";
  * @property {"predict" | "ready" | "running" | "missed" | "seen" | "finished"} phase
  * @property {string} step
  * @property {string} say
+ * @property {string | null} challenge What the reader may try first.
+ * @property {string[]} look The parts of the stage to highlight.
+ * @property {import("./shots.js").Range | null} shots
+ * @property {boolean} isStepped Whether all its commands step through the checker, so that the stage shows all their output.
  * @property {string} question
  * @property {string[]} choices
  * @property {number | null} answer
@@ -21,84 +26,51 @@ import { elementsOf } from "./output.js";
  * @property {string | null} note
  * @property {string | null} why
  * @property {string | null} whyNot Why the chosen answer is wrong.
- * @property {boolean} [needsProcesses] Whether this step can only be explained here.
  * @property {string | null} summary
  * @property {string | null} next
  */
-/** @typedef {(command: string, values?: Record<string, string>) => unknown} Send Gives a command of the palette "lesson". */
 
-/**
- * @param {HTMLElement} panel
- * @param {Lesson} lesson
- * @param {Send} send
- * @param {() => void} [interrupt] Stops the step that is running, if this page can.
- */
-export function showLesson(panel, lesson, send, interrupt) {
-  const hadFocus = panel.contains(document.activeElement);
-  const place = lesson.phase === "finished" ? "" : lesson.number ? `step ${lesson.number} of ${lesson.steps}` : "before it begins";
-  const body = make("div", { class: "scroll", tabindex: "0" }, lesson.phase === "finished" ? make("p", {}, lesson.summary) : stepOf(lesson, send));
-  put(panel,
-    make("div", { class: "head" }, make("h2", {}, lesson.title), make("span", { class: "hint" }, place),
-      button("Close", () => send("stop"), { "aria-label": "Close the lesson" })),
-    body,
-    make("div", { class: "head" }, buttonsOf(lesson, send, interrupt),
-      make("span", { role: "alert", class: lesson.phase === "missed" ? "bad" : "hint" }, lesson.note)));
-  if (lesson.phase !== "predict") body.scrollTop = body.scrollHeight;
-  if (hadFocus) /** @type {HTMLElement} */ (panel.querySelector(".primary") ?? body).focus({ preventScroll: true });
-}
+/** @param {number} choice */
+export const letterOf = choice => String.fromCharCode(97 + choice);
 
-/**
- * @param {Lesson} lesson
- * @param {Send} send
- */
-function stepOf(lesson, send) {
-  const isWaiting = lesson.phase === "ready" && lesson.commands.length > 0;
+/** @type {(text: string, kinds?: string[]) => unknown} With **terms** in bold, and `names` as code. A message has its colour of the stage. */
+export const prose = (text, kinds = []) => text.split(/(\*\*.+?\*\*|`.+?`)/).map((piece, place) => {
+  if (place % 2 === 0) return piece;
+  if (piece.startsWith("*")) return make("b", {}, piece.slice(2, -2));
+  const name = piece.slice(1, -1);
+  return kinds.includes(name) ? make("b", { class: `message ${inkOf(kinds.indexOf(name))}` }, name) : make("code", {}, name);
+});
+
+/** @type {(lesson: Lesson, right: number, kinds?: string[]) => unknown} */
+function verdictOf({ answer, choices, whyNot }, right, kinds) {
+  const isWrong = typeof answer === "number" && answer !== right;
   return [
-    lesson.number <= 1 && make("p", { class: "dim" }, lesson.intro),
-    make("h3", {}, lesson.step),
-    lesson.say && make("p", {}, lesson.say),
-    lesson.question && make("p", {}, make("b", {}, "Predict: "), lesson.question),
-    make("div", { class: "answers" }, lesson.choices.map((text, choice) => button(
-      `${letterOf(choice)}) ${text}`, () => send("answer", { letter: letterOf(choice) }),
-      { disabled: lesson.phase !== "predict" && "", "aria-pressed": `${choice === lesson.answer}` }))),
-    lesson.transcript.length > 0 && make("div", { class: "transcript" }, lesson.transcript.map(elementsOf)),
-    isWaiting && make("div", { class: "transcript" }, lesson.commands.map(line => make("p", { class: "strong" }, line))),
-    lesson.needsProcesses && make("p", { class: "warn" },
-      "This step needs real processes, so it is only explained here. To run it: ", make("code", {}, `lab learn ${lesson.name}`)),
-    typeof lesson.right === "number" && verdictOf(lesson, lesson.right),
-    lesson.whyNot && make("p", { class: "why not" }, make("b", {}, `Why not ${letterOf(lesson.answer ?? 0)}: `), lesson.whyNot),
-    lesson.why && make("p", { class: "why" }, make("b", {}, "Why: "), lesson.why),
+    isWrong && make("p", { class: "why not" }, make("b", { class: "bad" }, "You chose: "), prose(choices[answer], kinds), " ",
+      whyNot && make("span", {}, prose(whyNot, kinds))),
+    make("p", { class: "why right" }, make("b", { class: "good" }, answer === right ? "You were right: " : "What happened: "),
+      prose(choices[right], kinds)),
   ];
 }
 
-/** @param {number} choice */
-const letterOf = choice => String.fromCharCode(97 + choice);
-
 /**
  * @param {Lesson} lesson
- * @param {number} right
+ * @param {(choice: number) => unknown} predict
+ * @param {string[]} [kinds] The names of the messages on the stage.
  */
-function verdictOf({ answer, choices }, right) {
-  const [tone, words] = typeof answer !== "number" ? ["", "It was "] : answer === right ? ["good", "You were right: "]
-    : ["bad", `You chose ${letterOf(answer)}, but it was `];
-  return make("p", {}, make("b", { class: tone }, words), `${letterOf(right)}) ${choices[right]}`);
+export function thoughtOf(lesson, predict, kinds) {
+  const { number, intro, step, say, question, choices, answer, right, phase, why } = lesson;
+  return [
+    number <= 1 && intro && make("p", { class: "dim" }, prose(intro, kinds)),
+    make("h3", {}, step),
+    say && make("p", {}, prose(say, kinds)),
+    question && make("p", { class: "strong" }, prose(question, kinds)),
+    typeof right === "number" ? verdictOf(lesson, right, kinds) : question && make("div", { class: "answers" }, choices.map((text, choice) =>
+      button(prose(text, kinds), () => predict(choice), { "disabled": phase !== "predict", "aria-pressed": `${choice === answer}` }))),
+    why && make("p", { class: "reason" }, prose(why, kinds)),
+  ];
 }
 
-/**
- * @param {Lesson} lesson
- * @param {Send} send
- * @param {() => void} [interrupt]
- */
-function buttonsOf({ phase, commands, next, needsProcesses }, send, interrupt) {
-  /** @param {string} text */
-  const go = text => button(text, () => send("next"), { class: "primary" });
-  const skip = button("Skip this step", () => send("skip"));
-  switch (phase) {
-    case "predict": return [button("Go on without predicting", () => send("next"))];
-    case "ready": return [go(commands.length && !needsProcesses ? "Run this" : "Explain"), skip];
-    case "running": return interrupt ? [button("Stop waiting", interrupt)] : [make("span", { class: "hint" }, "running…")];
-    case "missed": return [go("Try again"), skip];
-    case "seen": return [go("Next step")];
-    default: return next ? [button("Next lesson", () => send("start", { name: next }), { class: "primary" })] : [];
-  }
-}
+/** @param {Lesson} lesson The commands that have run, with their output, and then those that wait. */
+export const transcriptOf = ({ transcript, commands, phase }) => (transcript.length > 0 || phase === "ready")
+  && make("div", { "class": "transcript", "tabindex": 0, "role": "group", "aria-label": "Commands and their output" },
+    transcript.map(elementsOf), phase === "ready" && commands.map(line => make("p", { class: "strong" }, line)));

@@ -45,7 +45,7 @@ export class RunView extends HTMLElement {
     this.diagramOpener.hidden = Boolean(isApplication) || !scenario;
     this.#variables.hidden = !isModel;
     update(this.#variables, play?.variables, () => play?.variables.map(({ name, value, hasChanged }) =>
-      make("div", { class: hasChanged && "changed" }, make("span", { class: "dim" }, name), make("b", {}, value))));
+      make("div", { "class": hasChanged && "changed", "data-part": name }, make("span", { class: "dim" }, name), make("b", {}, value))));
 
     const setting = scenario?.traits?.setting;
     const troubles = scenario?.parts.filter(part => part.trouble)

@@ -36,7 +36,7 @@ export function logWindowOf(actors) {
  * @param {Row} log
  * @param {LogWindow} window
  */
-const logOf = (log, { indexes, parting }) => make("span", { class: "log" }, indexes.map((index, place) => {
+const logOf = (log, { indexes, parting }) => make("span", { "class": "log", "data-part": "log" }, indexes.map((index, place) => {
   const entry = entryOf(log, index);
   const skips = index > indexes[place - 1] + 1;
   const kinds = [entry ? inkOf(entry.group ?? 0) : "absent", entry?.isPending && "pending", index === parting && "parting", skips && "skips"];
@@ -61,10 +61,12 @@ export function fillCard(card, actor, window) {
   const ink = actor.isTraitor ? "bad traitor" : actor.ink === "plain" && actor.leads ? "warn" : actor.ink;
   card.className = ["actor", life, isUp && ink, actor.isMain && "node", log && "logged"].filter(Boolean).join(" ");
   update(card, [actor, log && window], () => [
-    make("span", { class: "title" }, make("b", {}, `${role} ${node}`, actor.trouble && " ⚠"), " ", make("i", {}, statusOf(actor))),
+    make("span", { class: "title" }, make("b", {}, `${role} ${node}`, actor.trouble && " ⚠"), " ", make("i", { "data-part": "status" }, statusOf(actor))),
     make("span", { class: "fields" },
-      fields.map(field => make("span", {}, field.name && make("span", {}, `${field.name} `), make("b", { class: field.ink }, field.text))),
-      isUp && tally && make("span", { class: "tally" }, make("span", {}, `${tally.what} `), make("b", {}, `${tally.has} of ${tally.needs}`))),
+      fields.map(field => make("span", { "data-part": field.name },
+        field.name && make("span", {}, `${field.name} `), make("b", { class: field.ink }, field.text))),
+      isUp && tally && make("span", { "class": "tally", "data-part": tally.what },
+        make("span", {}, `${tally.what} `), make("b", {}, `${tally.has} of ${tally.needs}`))),
     log && logOf(log, window),
   ]);
 }

@@ -17,7 +17,7 @@ const DOT = { width: 12, height: 12 };
 const MAX_LABELS = 24;
 const MAX_LETTERS = 30;
 /** Where the first message that waits in a channel stands. The others queue behind it. */
-const WAITING = 0.7;
+export const WAITING = 0.7;
 const SHIFTS = [0, -0.03, 0.03, -0.07, 0.07, -0.12, 0.12, -0.2, 0.2, -0.3, 0.3, -0.45, 0.45];
 
 /** @type {(flight: Flight, now: number) => number} How far along its way it is, from 0 to 1. */
@@ -109,6 +109,7 @@ export class Messages {
     const pill = flight.isSample
       ? make("span", { "class": `flight ${looks}`, "aria-hidden": "true" }, text)
       : make("button", { "class": `flight ${looks}`, "aria-label": `${title}: ${text.textContent}`, title, click }, text);
+    pill.dataset.message = name;
     const drawn = { flight, pill, wire: draw("path", { class: looks }) };
     this.pills.append(pill);
     this.wires.append(drawn.wire);

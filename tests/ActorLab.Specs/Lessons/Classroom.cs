@@ -25,7 +25,7 @@ public sealed class Classroom : IAsyncLifetime
         await Says(lab, $"lesson start {lesson}", "");
         var (exit, output) = await lab.Pbm("lesson play");
         Assert.True(exit == 0, $"{output}\nTo repeat it: lab learn {lesson} --play");
-        Assert.Matches(@"End of the lesson: (\d) of \1 steps came true\.", output);
+        Assert.Matches(@"End of the lesson: (\d+) of \1 steps came true\.", output);
     }
 
     public static async Task Says(LabProcess lab, string line, string text, int exit = 0)

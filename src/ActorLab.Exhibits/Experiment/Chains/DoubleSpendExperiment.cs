@@ -24,8 +24,6 @@ internal sealed class DoubleSpendExperiment : IExperiment
 
     public string Question => "How many confirmations make a payment safe?";
 
-    public bool IsSimulated => true;
-
     public IEnumerable<Option> Options => [_share, _confirmations, _races, _seed, _onCluster];
 
     /// <summary>The Dvoretzky-Kiefer-Wolfowitz bound: it holds for all waits at once, except with probability <see cref="Error"/>.</summary>

@@ -18,8 +18,6 @@ internal sealed class FinalityExperiment : IExperiment
 
     public string Question => "What can a third of the stake do, and what does it cost?";
 
-    public bool IsSimulated => true;
-
     public IEnumerable<Option> Options => [_seed];
 
     public Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped)

@@ -24,8 +24,6 @@ internal sealed class SelfishMiningExperiment : IExperiment
 
     public string Question => "When does it pay to keep blocks secret?";
 
-    public bool IsSimulated => true;
-
     public IEnumerable<Option> Options => [_shares, _gamma, _races, _seed, _onCluster];
 
     public async Task<Findings> Run(ParseResult given, ExperimentOutput output, StartLab start, CancellationToken stopped)

@@ -80,9 +80,9 @@ public sealed class LessonFileTests
     [Fact]
     public void A_lesson_has_at_most_twenty_steps()
     {
-        Assert.Equal(20, LessonFile.Parse("f", With(20), "f").Steps.Count);
-        var refusal = Assert.Throws<BadInput>(() => LessonFile.Parse("f", With(21), "f"));
-        Assert.Equal("f, line 62: A lesson has at most 20 steps.", refusal.Message);
+        Assert.Equal(40, LessonFile.Parse("f", With(40), "f").Steps.Count);
+        var refusal = Assert.Throws<BadInput>(() => LessonFile.Parse("f", With(41), "f"));
+        Assert.Equal("f, line 122: A lesson has at most 40 steps.", refusal.Message);
 
         static string With(int steps) => "title: T\n" + string.Concat(Enumerable.Repeat("step: S\ndo: node list\nwhy: W\n", steps));
     }

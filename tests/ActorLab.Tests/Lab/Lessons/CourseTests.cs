@@ -9,16 +9,15 @@ namespace ActorLab.Tests.Lab;
 public sealed partial class CourseTests
 {
     [Fact]
-    public void Every_file_is_a_lesson_of_four_to_eight_steps_that_ask_and_check()
+    public void Every_file_is_a_lesson_that_asks_four_questions_or_more_and_checks_each_step()
     {
         var files = Directory.EnumerateFiles(Path.Combine(Repository.Root, "src"), "*.lesson", SearchOption.AllDirectories);
         var names = Classics.All.SelectMany(algorithm => algorithm.Lessons).Concat(ModelList.Lessons).Select(lesson => lesson.Name);
         Assert.Equal(files.Select(Path.GetFileNameWithoutExtension).Order(), names.Order());
         Assert.All(names.Select(AlgorithmIndex.Course.Find), plan =>
         {
-            Assert.InRange(plan.Steps.Count, 4, 8);
-            Assert.All(plan.Steps, step => Assert.True(
-                step.Prediction is not null && step.Commands.Any(command => !command.See.IsEmpty), $"{plan.Name}: {step.Title}"));
+            Assert.True(plan.Steps.Count(step => step.Prediction is not null) >= 4, plan.Name);
+            Assert.All(plan.Steps, step => Assert.True(step.Commands.Any(command => !command.See.IsEmpty), $"{plan.Name}: {step.Title}"));
         });
     }
 

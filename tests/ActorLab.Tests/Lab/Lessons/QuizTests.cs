@@ -22,7 +22,7 @@ public sealed class QuizTests
     public static TheoryData<string> TrickNames => [.. Tricks.Keys];
 
     private static IEnumerable<Prediction> Questions =>
-        AlgorithmIndex.Course.All.SelectMany(plan => plan.Steps).Select(step => step.Prediction!);
+        AlgorithmIndex.Course.All.SelectMany(plan => plan.Steps).Select(step => step.Prediction).OfType<Prediction>();
 
     /// <summary>A trick that does much worse than chance also helps, since it rules an answer out.</summary>
     [Theory]

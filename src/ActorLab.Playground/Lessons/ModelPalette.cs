@@ -1,0 +1,90 @@
+using ActorLab.Checking;
+
+namespace ActorLab.Playground;
+
+/// <summary>The palette <c>model</c>, in a lab and in the playground. It holds one run, whose steps it films for a lesson.</summary>
+/// <param name="find">The algorithm that has a scenario or model of some name.</param>
+internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonStage
+{
+    private readonly Lock _gate = new();
+    private ModelWalk? _walk;
+
+    public Reel Reel { get; } = new();
+
+    public Palette Palette => field ??= new(LessonCommand.ModelPalette, ModelSyntax.Summary,
+    [
+        With(ModelSyntax.Open, (c, _) => Open(c)),
+        With(ModelSyntax.Offers, (c, _) => Walk.ListOffers(c)),
+        With(ModelSyntax.Mark, (c, _) => Walk.Mark(c)),
+        With(ModelSyntax.Take, (c, _) => Walk.Take(c)),
+        With(ModelSyntax.Deliver, (c, _) => Walk.Deliver(c)),
+        With(ModelSyntax.Drop, (c, _) => Walk.Drop(c)),
+        With(ModelSyntax.Show, (c, _) => Walk.Show(c)),
+        With(ModelSyntax.Back, (c, _) => Walk.Back(c)),
+        With(ModelSyntax.Check, (c, progress) => Walk.Check(c, progress)),
+        With(ModelSyntax.Values, (c, progress) => Walk.Values(c, progress)),
+    ]);
+
+    private ModelWalk Walk => _walk ?? throw new CommandFailed("No run is open: model open begins one.");
+
+    public bool Introduce(LessonStep step)
+    {
+        if (!step.Commands[0].IsForModel)
+        {
+            return false;
+        }
+
+        try
+        {
+            lock (_gate)
+            {
+                ShootBefore(step.Commands[0].Line);
+                return true;
+            }
+        }
+        catch (Exception refusal) when (refusal is BadInput or CommandFailed)
+        {
+            return false; // The step says so when it runs.
+        }
+    }
+
+    private void ShootBefore(string line)
+    {
+        var (_, name, given) = Commands.Parse(line, new PaletteSet([Palette]), []);
+        if (name == ModelSyntax.Back.Name)
+        {
+            Walk.PreviewBack(given);
+        }
+        else
+        {
+            (name == ModelSyntax.Open.Name ? NewWalk(given) : Walk).Camera.Shoot();
+        }
+    }
+
+    private ModelWalk NewWalk(CommandContext c) => new(find(c.Text("name")), c, Reel, _gate);
+
+    private void Open(CommandContext c)
+    {
+        _walk = NewWalk(c);
+        _walk.Camera.Shoot();
+        _walk.Show(c);
+    }
+
+    private Command With(Command syntax, Action<CommandContext, Action<CheckProgress>> handle) => syntax with
+    {
+        TimeLimit = TimeSpan.FromMinutes(5),
+        Handler = (c, stopped) =>
+        {
+            lock (_gate)
+            {
+                handle(c, progress =>
+                {
+                    stopped.ThrowIfCancellationRequested();
+                    c.Progress($"{Counted.Of(progress.Distinct, "state")} so far");
+                });
+            }
+
+            return Task.CompletedTask;
+        },
+    };
+}

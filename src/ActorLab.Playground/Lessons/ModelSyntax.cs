@@ -1,0 +1,82 @@
+namespace ActorLab.Playground;
+
+/// <summary>The commands of the palette <c>model</c>.</summary>
+internal static class ModelSyntax
+{
+    public const string Summary = "Step through a scenario or mutant in the model checker, as lessons do. No process takes part.";
+
+    private static readonly Parameter AtOnce = Parameter.Flag("at-once", "a lesson's stage shows only the result");
+
+    public static Command Open { get; } = FaultSyntax.Of(
+        "model open single-decree-paxos --crashes 1", "Begins a run in which you choose each step.",
+        [
+            Parameter.Text("name", "one from lab check --list, or a mutant", 100),
+            Parameter.Text("set", "parameters, such as acceptors=3,ballots=2").AsSwitch(),
+            Parameter.Text("property", "the properties to check, separated by semicolons; a run ends at its first violation").AsSwitch(),
+            Parameter.Text("start", "a pattern for the initial state, if there are several").AsSwitch(),
+            Budget("crashes", "how often nodes may crash"),
+            Budget("drops", "how many messages may be lost"),
+            Budget("duplicates", "how many messages may arrive twice"),
+            Parameter.Flag("lossy", "any number of messages may be lost"),
+            Parameter.Flag("fifo", "the messages of one link arrive in order"),
+            Parameter.Flag("one-copy", "keep only one copy of a message in flight"),
+        ]);
+
+    public static Command Offers { get; } = FaultSyntax.Of("model offers", "Lists what can happen next.", []);
+
+    public static Command Take { get; } = FaultSyntax.Of(
+        "model take \"n1 crashes\"", "For each pattern in turn, takes the first offer that matches it.",
+        [Parameter.Text("steps", "patterns, separated by semicolons"), AtOnce]);
+
+    public static Command Deliver { get; } =
+        OnMessages("model deliver --except n3", "Delivers messages, the oldest first, until none is left. No timer expires.");
+
+    public static Command Drop { get; } = OnMessages("model drop n3", "Loses messages that are under way.");
+
+    public static Command Show { get; } = FaultSyntax.Of("model show", "Shows the actors, the messages under way and the verdicts.", []);
+
+    public static Command Check { get; } = FaultSyntax.Of(
+        "model check", "Searches all that can follow, and takes the shortest way to a violation if there is one.", []);
+
+    public static Command Values { get; } = FaultSyntax.Of("model values", "Finds the values that can still be decided.", []);
+
+    public static Command Mark { get; } =
+        FaultSyntax.Of("model mark before", "Gives this moment a name.", [Parameter.Text("name", "any word", 40)]);
+
+    public static Command Back { get; } =
+        FaultSyntax.Of("model back before", "Returns to a marked moment.", [Parameter.Text("name", "that of the mark", 40)]);
+
+    public static string[] PatternsIn(CommandContext c, string parameter) =>
+        c.TextOrNull(parameter)?.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) ?? [];
+
+    /// <exception cref="BadInput">The arguments of <see cref="Open"/> name something unknown.</exception>
+    public static Setup SetupOf(AlgorithmSet algorithms, CommandContext c)
+    {
+        var family = CheckFamily.Find(algorithms, c.Text("name"));
+        return new Setup(family.Name, true, Setup.ValuesOf(family.Name, family.Parameters, c.TextOrNull("set")?.Split(',') ?? []))
+        {
+            Properties = [.. PatternsIn(c, "property")],
+            World = new CheckWorld
+            {
+                Crashes = (int?)c.IntegerOrNull("crashes"),
+                Drops = (int?)c.IntegerOrNull("drops"),
+                Duplicates = (int?)c.IntegerOrNull("duplicates"),
+                Lossy = c.Flag("lossy"),
+                Fifo = c.Flag("fifo"),
+                OneCopy = c.Flag("one-copy"),
+            },
+        };
+    }
+
+    private static Parameter Budget(string name, string description) =>
+        Parameter.Integer(name, description).AsSwitch().Between(0, Setup.MaxFaults);
+
+    private static Command OnMessages(string example, string description) => FaultSyntax.Of(
+        example, description,
+        [
+            Parameter.Text("only", "patterns for messages such as \"Prepare from n1 to n2\", separated by semicolons").Optional(),
+            Parameter.Text("except", "patterns for the messages to leave under way").AsSwitch(),
+            Parameter.Text("until", "stop after a step that matches this pattern").AsSwitch(),
+            AtOnce,
+        ]);
+}

@@ -1,0 +1,198 @@
+using ActorLab.Checking;
+using ActorLab.Checking.Kernel;
+
+namespace ActorLab.Playground;
+
+/// <summary>A steered run that takes the commands of the palette <c>model</c>.</summary>
+internal sealed class ModelWalk
+{
+    private const int MaxMessagesAtOnce = 300;
+    private const int MaxListed = 60;
+    private const int MaxMarks = 100;
+
+    private readonly SteeredRun _run;
+    private readonly Dictionary<string, Moment> _marks = [];
+
+    /// <param name="algorithms">Has the scenario.</param>
+    /// <param name="opening">The arguments of <c>model open</c>.</param>
+    /// <param name="reel">Gets the steps.</param>
+    /// <param name="gate">Held during each command.</param>
+    public ModelWalk(AlgorithmSet algorithms, CommandContext opening, Reel reel, Lock gate)
+    {
+        _run = SteeredRun.Of(algorithms, ModelSyntax.SetupOf(algorithms, opening));
+        _run.Take(Find(opening.TextOrNull("start") ?? "*", opening).Move);
+        var kind = _run.Setup.Name.Contains(':') ? "An attempt that lacks a rule" : "The real code";
+        Camera = new RunCamera(reel, _run, $"{kind}, one chosen step at a time", gate);
+    }
+
+    public RunCamera Camera { get; }
+
+    public void Show(CommandContext c) => ModelWords.ShowState(_run, c);
+
+    public void ListOffers(CommandContext c)
+    {
+        var offers = Offers();
+        foreach (var offer in offers.Take(MaxListed))
+        {
+            c.Line(offer.Text);
+        }
+
+        c.Line(_run.Now.Scene.Ending ?? Counted.Of(offers.Count, "offer"), Tone.Dim);
+    }
+
+    public void Take(CommandContext c) => Follow(ModelSyntax.PatternsIn(c, "steps").Select(pattern => Find(pattern, c).Move), c);
+
+    public void Deliver(CommandContext c) => Follow(MovesOnMessages(c, StepKind.Deliver, StepKind.Lost), c);
+
+    public void Drop(CommandContext c) => Follow(MovesOnMessages(c, StepKind.Drop), c);
+
+    public void Check(CommandContext c, Action<CheckProgress> progress)
+    {
+        var answer = new Question(_run.Checker, _run.Moves, progress).CanItBreak();
+        foreach (var move in answer.Way)
+        {
+            Step(move, c);
+            Camera.Shoot();
+        }
+
+        ModelWords.ShowViolations(_run, c);
+        Conclude(answer, c);
+    }
+
+    public void Values(CommandContext c, Action<CheckProgress> progress) =>
+        Conclude(new Question(_run.Checker, _run.Moves, progress).WhichValues(), c);
+
+    public void Mark(CommandContext c) =>
+        _marks[c.Text("name")] = _marks.Count < MaxMarks ? _run.Now : throw new CommandFailed($"A run has at most {MaxMarks} marks.");
+
+    public void Back(CommandContext c)
+    {
+        _run.Show(Marked(c));
+        Camera.Shoot("Back at an earlier moment.");
+        Show(c);
+    }
+
+    /// <summary>Films the moment to which <see cref="Back"/> would go.</summary>
+    public void PreviewBack(CommandContext c)
+    {
+        var present = _run.Now;
+        Back(c);
+        _run.Show(present);
+    }
+
+    private static bool Matches(string pattern, string text) => LinePattern.Match(pattern, text, default) is not null;
+
+    private Moment Marked(CommandContext c) =>
+        _marks.GetValueOrDefault(c.Text("name")) ?? throw new BadInput(Suggest.Unknown("mark", c.Text("name"), _marks.Keys));
+
+    private void Conclude(Answer answer, CommandContext c)
+    {
+        Camera.Shoot(answer.Sentence);
+        c.Line(answer.Holds is null ? throw new CommandFailed(answer.Sentence) : answer.Sentence, Tone.Strong);
+    }
+
+    /// <summary>Faults come after the other steps, and crashes within a turn last.</summary>
+    private List<(Offer Offer, string Text)> Offers() =>
+    [
+        .. _run.Offers.Zip(ModelWords.OfOffers(_run)).OrderBy(pair => pair.First.Step.Value switch
+        {
+            var step when step.Torn is not null || step.Boots.Any(boot => boot.Torn is not null) => 2,
+            { Kind: StepKind.Drop or StepKind.Duplicate or StepKind.Crash } => 1,
+            _ => 0,
+        }),
+    ];
+
+    private Offer Find(string pattern, CommandContext c)
+    {
+        if (Offers().Find(offer => Matches(pattern, offer.Text)).Offer is { } found)
+        {
+            return found;
+        }
+
+        c.Line("What can happen:", Tone.Dim);
+        ListOffers(c);
+        throw new CommandFailed($"Nothing that can happen now matches \"{SafeText.Shorten(pattern, 80)}\".");
+    }
+
+    /// <param name="moves">Each is found only after the one before has been taken.</param>
+    /// <param name="c">The command.</param>
+    private void Follow(IEnumerable<string> moves, CommandContext c)
+    {
+        var from = _run.Now.Number;
+        foreach (var move in moves)
+        {
+            Step(move, c);
+            if (!c.Flag("at-once"))
+            {
+                Camera.Shoot();
+            }
+        }
+
+        if (_run.Now.Number == from)
+        {
+            throw new CommandFailed(_run.Now.Scene.Ending ?? "No such step is possible now: model offers lists those that are.");
+        }
+
+        if (c.Flag("at-once"))
+        {
+            Camera.Shoot($"{Counted.Of(_run.Now.Number - from, "step")} later.");
+        }
+
+        ModelWords.ShowViolations(_run, c);
+    }
+
+    private void Step(string move, CommandContext c)
+    {
+        _run.Take(move);
+        foreach (var turn in _run.Now.Scene.Told.Value)
+        {
+            c.Line(ModelWords.Of(turn));
+        }
+    }
+
+    private IEnumerable<string> MovesOnMessages(CommandContext c, params StepKind[] kinds)
+    {
+        var until = ModelSyntax.PatternsIn(c, "until");
+        for (var count = 0; count < MaxMessagesAtOnce; count++)
+        {
+            var wanted = _run.Offers.Where(offer => kinds.Contains(offer.Step.Value.Kind) && IsMeant(offer.Step.Value, c));
+            if (wanted.MinBy(offer => SentAt(offer.Step.Value)) is not { } oldest)
+            {
+                yield break;
+            }
+
+            yield return oldest.Move;
+            if (until.Any(pattern => _run.Now.Scene.Told.Value.Any(turn => Matches(pattern, ModelWords.Of(turn)))))
+            {
+                yield break;
+            }
+        }
+
+        throw new CommandFailed($"Messages are still under way after {MaxMessagesAtOnce} steps.");
+    }
+
+    private static bool IsMeant(StoryStep step, CommandContext c)
+    {
+        if (step is not { Torn: null, Input: Input.Deliver letter })
+        {
+            return false;
+        }
+
+        var text = $"{MessageNames.Of(letter.Message)} from {letter.Sender.Node} to {step.Where.Node}";
+        return ModelSyntax.PatternsIn(c, "only").DefaultIfEmpty("*").Any(pattern => Matches(pattern, text))
+            && !ModelSyntax.PatternsIn(c, "except").Any(pattern => Matches(pattern, text));
+    }
+
+    /// <summary>The number of the first moment since which the step's message has been under way.</summary>
+    private int SentAt(StoryStep step)
+    {
+        var moment = _run.Now;
+        while (moment.Before?.Scene.Flights.Any(flight => WorldScenes.CommandOn(flight.From, flight.To, flight.Message, step) != null)
+            == true)
+        {
+            moment = moment.Before;
+        }
+
+        return moment.Number;
+    }
+}

@@ -1,0 +1,48 @@
+namespace ActorLab.Playground;
+
+/// <summary>Puts moments of one run on a lesson's reel.</summary>
+/// <param name="reel">Gets the shots.</param>
+/// <param name="run">What is filmed.</param>
+/// <param name="source">Tells the reader what kind of run it is.</param>
+/// <param name="gate">Held by all that uses the run, if several threads do.</param>
+internal sealed class RunCamera(Reel reel, Run run, string source, Lock? gate = null)
+{
+    private readonly RunFrames _frames = new(run);
+    private readonly Lock _gate = gate ?? new();
+
+    /// <summary>Adds the moment that the run shows now.</summary>
+    public void Shoot(string? note = null) => Add(ShotWeight.Essential, run.Now, note);
+
+    /// <summary>Adds that moment, to be left out if the step has better ones.</summary>
+    public void Offer()
+    {
+        var told = run.Now.Scene.Told.Value;
+        var isNotable = told.Any(turn => turn.Why != "" || turn.IsAsked || turn.Answers || turn.Highlight is not null);
+        if (told.Count > 0)
+        {
+            Add(isNotable ? ShotWeight.Notable : ShotWeight.Routine, run.Now, null);
+        }
+    }
+
+    private void Add(ShotWeight weight, Moment moment, string? note) =>
+        reel.Add(weight, () => new Shot(source, FrameAt(moment), note) { HasLostMessage = moment.Scene.HasLostMessage });
+
+    private Frame FrameAt(Moment moment)
+    {
+        lock (_gate)
+        {
+            var present = run.Now;
+            try
+            {
+                run.Show(moment);
+                var frame = _frames.Now(drawsFigures: true);
+                var saved = new SavedRun(run.Setup, [[.. run.Stored(moment)]], 0, null).ToFrame();
+                return frame with { Events = [], Play = frame.Play! with { Saved = saved, Offers = null } };
+            }
+            finally
+            {
+                run.Show(present);
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+// What the browser remembers of a reader: the place in each lesson, and the puzzles that are solved. This is stored data.
+
+const KEY = "actorlab.progress.1";
+
+/**
+ * @typedef {{answers: (number | null)[], isFinished?: boolean}} Place The prediction for each step that has run. Null is none.
+ * @typedef {{lessons: Record<string, Place>, puzzles: string[], lastLesson?: string}} Progress
+ */
+
+/** @returns {Progress} Empty if nothing can be read. */
+export function readProgress() {
+  try {
+    const { lessons, puzzles, lastLesson } = JSON.parse(localStorage.getItem(KEY) ?? "{}");
+    const sound = Object.entries(lessons ?? {}).filter(([, place]) => Array.isArray(place?.answers));
+    return { lessons: Object.fromEntries(sound), puzzles: Array.isArray(puzzles) ? puzzles : [], lastLesson };
+  } catch {
+    return { lessons: {}, puzzles: [] };
+  }
+}
+
+/** @param {(progress: Progress) => void} change It gets what is stored now, which another tab may have changed. */
+export function keepProgress(change) {
+  const progress = readProgress();
+  change(progress);
+  try {
+    localStorage.setItem(KEY, JSON.stringify(progress));
+  } catch (error) {
+    console.debug("The browser does not keep the reader's progress.", error);
+  }
+}

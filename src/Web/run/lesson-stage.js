@@ -1,0 +1,82 @@
+// The view of a run as a lesson uses it: the stage, one sentence under it, and a slider over the pictures of the step.
+import { button, make, put, say, update } from "../base/dom.js";
+import { ShotBackend } from "./shots.js";
+import { figureIn } from "./spotlight.js";
+import { outcomeOf } from "./steps.js";
+import { RunView } from "./view.js";
+
+/** @typedef {import("./shots.js").Shot} Shot */
+
+/** @param {Shot} shot */
+function captionOf({ note, frame: { akka, scenarios } }) {
+  const turn = scenarios[0]?.time?.steps.at(-1)?.turn;
+  const event = akka?.events[0];
+  if (note) return make("b", {}, note);
+  if (event) return [make("span", { class: "dim" }, `At ${(event.at / 1e6).toFixed(1)} s: `), event.text];
+  return turn && [turn.what, outcomeOf(turn)];
+}
+
+export class LessonStage {
+  #source = make("span", { class: "hint" });
+  #caption = make("p", { "class": "caption", "data-part": "caption" });
+  #slider = make("input", { "type": "range", "aria-label": "The picture that is shown" });
+  #clock = make("span", { class: "hint clock" });
+  #again = button("Play again", () => this.backend.play(this.#range));
+  #controls = make("div", { class: "head replay" }, this.#again, this.#slider, this.#clock);
+  #range = { from: 0, to: 0 };
+  /** @type {string[] | undefined} Those of a step whose first frame has yet to come. */
+  #looks;
+
+  /** @param {(number: number) => Promise<Shot>} fetch */
+  constructor(fetch) {
+    this.backend = new ShotBackend(fetch);
+    this.view = new RunView(this.backend);
+    const { side, centre, verdict, state } = this.view;
+    this.view.classList.add("tour", "blank");
+    verdict.dataset.part = "verdict";
+    put(side);
+    centre.prepend(make("div", { class: "head source" }, this.#source, state.opener));
+    centre.append(this.#caption, verdict, this.#controls);
+    state.want(false);
+    this.#slider.addEventListener("input", () => this.backend.show(this.#slider.valueAsNumber));
+    this.backend.frames.add(() => this.#show());
+  }
+
+  /**
+   * Resolves once the step's last picture is shown, or the reader has chosen another.
+   * @param {Pick<import("./lesson-view.js").Lesson, "shots" | "look">} step
+   * @param {boolean} plays Whether the pictures before the last are shown too.
+   */
+  async show({ shots, look }, plays) {
+    this.backend.pause();
+    if (!shots) {
+      this.view.classList.add("blank");
+      return;
+    }
+    this.#range = shots;
+    this.#looks = look;
+    Object.assign(this.#slider, { min: shots.from, max: shots.to, disabled: shots.from === shots.to });
+    this.#again.disabled = this.#slider.disabled;
+    await (plays ? this.backend.play(shots) : this.backend.show(shots.to));
+  }
+
+  #show() {
+    const { shot, at, scenario } = this.backend;
+    if (!shot) return;
+    this.view.classList.remove("blank");
+    this.view.verdict.hidden = !scenario?.verdicts?.some(verdict => verdict.standing !== "idle");
+    this.#slider.valueAsNumber = at;
+    say(this.#source, shot.source);
+    say(this.#clock, shot.frame.play?.name);
+    update(this.#caption, [at, shot.frame.play?.saved], () => captionOf(shot));
+    if (this.#looks) this.#chooseFigure(figureIn(this.#looks));
+    this.#looks = undefined;
+  }
+
+  /** @param {string | undefined} title An algorithm that does not lay out its stage shows its idea in a figure, also unasked. */
+  #chooseFigure(title) {
+    const { figures, stage } = this.backend.scenario ?? {};
+    this.view.state.figures.wanted = title ?? "";
+    this.view.state.want(title !== undefined || (Boolean(figures?.length) && (!stage || stage.layout === "Automatic")));
+  }
+}

@@ -1,0 +1,120 @@
+// The back end of a lesson's stage. It plays the pictures of one step, and lets the messages travel between them.
+import { calm } from "../base/dom.js";
+import { WAITING } from "../stage/messages.js";
+import { Backend } from "./backend.js";
+
+/**
+ * @typedef {{source: string, frame: import("./backend.js").Frame, note?: string, hasLostMessage: boolean}} Shot
+ * @typedef {{from: number, to: number}} Range
+ * @typedef {import("./backend.js").Flight} Flight
+ */
+
+/** A step takes about this long, within the limits for one picture. */
+const STEP_MS = 12_000;
+const MIN_SHOT_MS = 350;
+const MAX_SHOT_MS = 1500;
+
+/** @param {Shot | undefined} shot */
+const flightsOf = shot => shot?.frame.scenarios[0]?.time?.flights ?? [];
+
+/** @param {Flight} flight */
+const keyOf = ({ message }) => `${message.key.from} ${message.to} ${message.text}`;
+
+/** @type {(flight: Flight, shot: Shot | undefined) => boolean} */
+const isIn = (flight, shot) => flightsOf(shot).some(other => keyOf(other) === keyOf(flight));
+
+export class ShotBackend extends Backend {
+  /** @type {Shot | undefined} */
+  shot;
+  at = 0;
+  #plays = 0;
+  /** @type {Map<number, Promise<Shot>>} */
+  #known = new Map();
+  #fetch;
+
+  /** @param {(number: number) => Promise<Shot>} fetch */
+  constructor(fetch) {
+    super();
+    this.#fetch = fetch;
+  }
+
+  /** For when the numbers get a new meaning. */
+  forget() {
+    this.pause();
+    this.#known.clear();
+  }
+
+  pause() {
+    this.#plays++;
+  }
+
+  /** @param {number} at */
+  nameOf(at) {
+    return this.frame?.akka ? `${(at / 1e6).toFixed(1)} s` : super.nameOf(at);
+  }
+
+  inspect() {
+    return Promise.reject(new Error("To see its whole state, choose “Explore from here” in the playground."));
+  }
+
+  /** @param {number} number */
+  async show(number) {
+    this.pause();
+    const play = this.#plays;
+    const shot = await this.#load(number);
+    if (play === this.#plays) this.#draw(number, shot);
+  }
+
+  /** @param {Range} range Resolves at its end, or when the reader takes over. */
+  async play({ from, to }) {
+    const play = ++this.#plays;
+    const half = Math.max(MIN_SHOT_MS, Math.min(MAX_SHOT_MS, STEP_MS / (to - from))) / 2;
+    const goesOn = async () => {
+      await new Promise(resume => setTimeout(resume, half));
+      return play === this.#plays;
+    };
+    for (let number = from; number < to && !calm.matches; number++) {
+      const [shot, next] = await Promise.all([this.#load(number), this.#load(number + 1)]);
+      if (play !== this.#plays) return;
+      if (number + 2 <= to) this.#load(number + 2).catch(() => {});
+      if (JSON.stringify(shot.frame.play?.saved) === JSON.stringify(next.frame.play?.saved)) continue;
+      this.#draw(number, shot, half, flight => !isIn(flight, next) && (next.hasLostMessage ? "lost" : "arrives"));
+      if (!await goesOn()) return;
+      this.#draw(number + 1, next, half, flight => !isIn(flight, shot) && "leaves");
+      if (!await goesOn()) return;
+    }
+    await this.show(to);
+  }
+
+  /** @param {number} number */
+  #load(number) {
+    const shot = this.#known.get(number) ?? this.#fetch(number);
+    this.#known.set(number, shot);
+    shot.catch(() => this.#known.delete(number));
+    return shot;
+  }
+
+  /**
+   * The stage's clock moves on by one microsecond, so that the timers stand still.
+   * @param {number} number
+   * @param {Shot} shot
+   * @param {number} [millis] How long its messages move.
+   * @param {(flight: Flight) => "leaves" | "arrives" | "lost" | false} [fateOf]
+   */
+  #draw(number, shot, millis, fateOf) {
+    const { frame } = shot;
+    const { now } = frame;
+    const flights = flightsOf(shot).map(flight => {
+      switch (fateOf?.(flight)) {
+        case "leaves": return { ...flight, left: now, due: now + 1 / WAITING };
+        case "arrives": return { ...flight, left: now - WAITING / (1 - WAITING), due: now + 1 };
+        case "lost": return { ...flight, due: undefined, message: { ...flight.message, lostTo: "the network" } };
+        default: return { ...flight, due: undefined };
+      }
+    });
+    const timers = frame.play?.saved.setup.steered ? [] : frame.scenarios[0]?.time?.timers ?? [];
+    this.at = number;
+    this.shot = shot;
+    this.publish(frame, frame.scenarios[0], { now, flights, timers, slow: millis && millis * 1000, horizon: millis });
+  }
+}

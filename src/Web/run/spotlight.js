@@ -1,0 +1,20 @@
+// Highlights the parts of a stage that a lesson speaks of. It does so by rules of style, which outlast each new frame.
+
+const GLOW = "outline: 3px solid var(--gold); outline-offset: 2px; border-radius: .4em;";
+const MARKER = "background: var(--side2); box-shadow: 0 0 0 2px var(--gold); border-radius: .2em;";
+
+/** @param {string} look A node, an address, a role, a message or a part of the page, and perhaps a part of that. */
+function ruleOf(look) {
+  const [name, ...rest] = look.split(" ").map(CSS.escape);
+  const whole = `run-view :is(${["node=\"", "actor=\"", "actor$=\"/", "message=\"", "part=\""].map(kind => `[data-${kind}${name}"]`)})`;
+  return rest.length > 0 ? `${whole} [data-part="${rest.join(" ")}"] { ${MARKER} }` : `${whole} { ${GLOW} }`;
+}
+
+const sheet = new CSSStyleSheet();
+document.adoptedStyleSheets = [sheet];
+
+/** @param {string[]} looks */
+export const spotlight = looks => sheet.replaceSync(looks.filter(look => figureIn([look]) === undefined).map(ruleOf).join("\n"));
+
+/** @type {(looks: string[]) => string | undefined} The title of the figure that they ask for; empty for the first. */
+export const figureIn = looks => looks.find(look => look.split(" ")[0] === "figure")?.slice("figure ".length);
