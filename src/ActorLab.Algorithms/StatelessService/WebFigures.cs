@@ -11,6 +11,7 @@ internal static class WebFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
         Figures = run => [Requests(run)],
         Label = message => message switch
         {
@@ -20,6 +21,14 @@ internal static class WebFigures
         },
         IsPlumbing = message => message is WebMessage.HealthCheck or WebMessage.Healthy,
     };
+
+    private static ActorCard? CardOf(object state) => state is BalancerState balancer
+        ? new ActorCard(
+        [
+            .. balancer.Open.Values.Select(open => ("waits for", new Box($"{open.Server}", Ink.Blue))),
+            .. balancer.Silent.Select(node => ("avoids", new Box($"{node}", Ink.Warn))),
+        ])
+        : null;
 
     private static Grid Requests(RunSoFar run)
     {

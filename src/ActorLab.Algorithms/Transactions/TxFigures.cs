@@ -16,6 +16,8 @@ internal static class TxFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = TxCards.Of,
+        Label = TxCards.LabelOf,
         Figures = run => [Versions(run), Waits(run)],
     };
 

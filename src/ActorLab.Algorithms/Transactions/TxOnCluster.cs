@@ -14,6 +14,7 @@ internal static class TxOnCluster
         TxScenario.Name, TxScenario.Summary, request => TxScenario.Sharded(request.Nodes.ToSet(), request.Parameters.FindOr(Ranges.Name, Ranges.Default)))
     {
         IsSharded = true,
+        BuildUnsharded = request => TxScenario.Unsharded(request.Nodes.ToSet(), request.Parameters.FindOr(Ranges.Name, Ranges.Default)),
         FirstCommand = "tx bank",
         Parameters = [Ranges],
         Operations = TxOperations.All,

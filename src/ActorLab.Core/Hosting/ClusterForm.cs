@@ -38,6 +38,9 @@ public record ClusterForm(string Name, string Summary, Func<ScenarioRequest, Sce
     /// <summary>Whether it has sharded entities. A lab that runs it from the start gets sharding and a split-brain resolver.</summary>
     public bool IsSharded { get; init; }
 
+    /// <summary>Builds the same roles without Akka.Cluster.Sharding, for a lesson's simulated nodes.</summary>
+    internal Func<ScenarioRequest, Scenario>? BuildUnsharded { get; init; }
+
     /// <summary>The operations that users can request. Each becomes a command.</summary>
     public Seq<OperationKind> Operations { get; init; }
 

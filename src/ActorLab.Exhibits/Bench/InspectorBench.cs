@@ -12,6 +12,8 @@ internal static class InspectorBench
     /// <summary>The inspector goes on for two seconds after its last reader has left.</summary>
     private const int SecondsToSettle = 3;
 
+    private static readonly TimeSpan Rest = TimeSpan.FromSeconds(40);
+
     public static async Task<int> Run(StartLab start, ThroughputBench.Plan plan, IRenderer renderer, CancellationToken stopped)
     {
         var output = new OutputWriter(renderer.Show);
@@ -40,6 +42,11 @@ internal static class InspectorBench
         }
 
         output.Table([Column.Right("clients"), Column.Right("writes/s, with the layer to without"), Column.Right("standard error")], rows);
+        var idle = await ProcessorAtRest(target, withAkka: false, stopped).ConfigureAwait(false);
+        var watched = await ProcessorAtRest(target, withAkka: true, stopped).ConfigureAwait(false);
+        output.Table(
+            ["process", Column.Right("CPU ms/s at rest, without"), Column.Right("with the layer")],
+            target.Processes.Select((process, place) => new Cell[] { process.Member, $"{idle[place]:0.0}", $"{watched[place]:0.0}" }));
         return failures == 0 ? ExitCode.Success : ExitCode.Failed;
 
         async Task<double> Load(int clients, int seconds, bool withAkka)
@@ -50,6 +57,17 @@ internal static class InspectorBench
             failures += result.Failures;
             return result.WritesPerSecond;
         }
+    }
+
+    /// <summary>Milliseconds a second, for each process. This varies much less than throughput does.</summary>
+    private static async Task<List<double>> ProcessorAtRest(PageTarget target, bool withAkka, CancellationToken stopped)
+    {
+        var stopWatching = target.Page.Watch(withAkka);
+        await Task.Delay(Rest / 2, stopped).ConfigureAwait(false);
+        var before = target.Usage();
+        await Task.Delay(Rest, stopped).ConfigureAwait(false);
+        stopWatching();
+        return [.. before.Zip(target.Usage(), (first, last) => (last.Processor - first.Processor).TotalMilliseconds / Rest.TotalSeconds)];
     }
 
     private static double StandardError(List<double> values)

@@ -12,15 +12,15 @@ internal sealed class LogPalette(CentralLog logs)
     private static readonly string[] Levels = ["debug", "info", "warn", "error"];
     private static readonly TimeSpan FollowPause = TimeSpan.FromMilliseconds(250);
 
-    public Palette Palette => new("log", "The logs of all nodes in one place.",
+    public Palette Palette => new("log", LogSyntax.Summary,
     [
-        new Command("tail", "Shows the last lines of all nodes, including dead ones, with causes before their effects.")
+        LogSyntax.Tail with
         {
             Parameters =
             [
                 Parameter.Text("grep", "only lines whose text, source or level contains this, ignoring case", 200).AsSwitch(),
                 Parameter.NodeList("node", "only lines of these nodes").AsSwitch(),
-                Parameter.Text("request", "only lines of the request with this id", RequestNotes.MaxIdLength).AsSwitch(),
+                LogSyntax.Request,
                 Parameter.Integer("lines", "how many").AsSwitch().Between(0, CentralLog.MaxLinesPerNode).Or(40),
                 Parameter.Flag("follow", "keep showing new lines, for up to an hour"),
             ],
@@ -73,7 +73,7 @@ internal sealed class LogPalette(CentralLog logs)
 
         if (lines.Count == 0)
         {
-            c.Line("No line matches. Only the latest lines of each node are kept.", Tone.Dim);
+            c.Line(LogSyntax.NoMatch, Tone.Dim);
         }
 
         async Task<List<LogLine>> Round()
@@ -94,8 +94,7 @@ internal sealed class LogPalette(CentralLog logs)
         foreach (var line in lines)
         {
             await c.Room(stopped).ConfigureAwait(false);
-            var tone = line.Level switch { "error" => Tone.Bad, "warn" => Tone.Warn, _ => Tone.Plain };
-            c.Line(Cell.Dim($"{ClockText.Moment(line.At)} "), Cell.Strong(line.Node), Cell.Dim($" {line.Level,-5} {line.Source,-14} "), new Cell(line.Text, tone));
+            LogSyntax.Show(c, line.At, line.Node, line.Level, line.Source, line.Text);
         }
     }
 

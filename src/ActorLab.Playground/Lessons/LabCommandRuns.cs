@@ -36,7 +36,7 @@ internal sealed class LabCommandRuns(Reel reel, Func<string, AlgorithmSet> find)
                 sample.Step();
             }
 
-            Film(sample, $"The start of one run without faults. The output below covers all that the {ToolOf(sample)} tried");
+            Film(sample, $"A sample run; the verdict below covers all that the {ToolOf(sample)} tried");
         }
 
         return outputs;

@@ -13,15 +13,26 @@ internal sealed class RunCamera(Reel reel, Run run, string source, Lock? gate = 
     /// <summary>Adds the moment that the run shows now.</summary>
     public void Shoot(string? note = null) => Add(ShotWeight.Essential, run.Now, note);
 
+    /// <summary>Adds that moment in case the step ends here, so that its last picture agrees with its last output.</summary>
+    public void Conclude(string note) => Add(ShotWeight.Routine, run.Now, note);
+
     /// <summary>Adds that moment, to be left out if the step has better ones.</summary>
     public void Offer()
     {
         var told = run.Now.Scene.Told.Value;
-        var isNotable = told.Any(turn => turn.Why != "" || turn.IsAsked || turn.Answers || turn.Highlight is not null);
+        var isNotable = told.Any(turn => turn.IsAsked || turn.Answers || turn.Highlight is not null)
+            || (told.Any(turn => turn.Why != "") && !run.Now.Scene.Turns.All(IsPlumbing));
         if (told.Count > 0)
         {
             Add(isNotable ? ShotWeight.Notable : ShotWeight.Routine, run.Now, null);
         }
+    }
+
+    /// <summary>Whether a turn has messages, and only those that the algorithm's figures leave out.</summary>
+    private bool IsPlumbing(Happening turn)
+    {
+        var messages = turn.Effects.OfType<Effect.Send>().Select(send => send.Message).Append(turn.Received).OfType<object>().ToList();
+        return messages.Count > 0 && messages.TrueForAll(run.Subject.Scenario!.Illustration.Hides);
     }
 
     private void Add(ShotWeight weight, Moment moment, string? note) =>

@@ -16,7 +16,8 @@ internal sealed class SimulatedConsole
     public SimulatedConsole(WatchedRun run, Reel reel)
     {
         _run = run;
-        Camera = new RunCamera(reel, run, "The real code on simulated nodes");
+        var without = run.Subject.Form.IsSharded ? ", without Akka.Cluster.Sharding" : "";
+        Camera = new RunCamera(reel, run, $"The real code on simulated nodes{without}");
         run.PassUntil(() => false, StartTime);
         if (run.Now.Scene.Flights.Count > 0)
         {
@@ -38,7 +39,14 @@ internal sealed class SimulatedConsole
             return;
         }
 
-        Finish(_run.Read(line) ?? Start(line), write);
+        try
+        {
+            Finish(_run.Read(line) ?? Start(line), write);
+        }
+        finally
+        {
+            Camera.Conclude($"After: {line}");
+        }
     }
 
     public void Wait(TimeSpan time)

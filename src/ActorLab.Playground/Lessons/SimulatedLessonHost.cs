@@ -37,7 +37,7 @@ internal sealed class SimulatedLessonHost : BrowserLessonHost
             case { IsForLab: true, Line: var line }:
                 return _lab.Introduce(CommandLine.Split(line));
             default:
-                _console.Value.Camera.Shoot();
+                _console.Value.Camera.Shoot(note: "");
                 return true;
         }
     }

@@ -51,7 +51,15 @@ internal sealed partial class SimulatedCommands
     private void Operate(SimulatedNodes nodes, CommandContext c, Reply reply, OperationKind kind)
     {
         var arguments = ArgumentsOf(kind, c);
-        var roles = TargetsOf(nodes, kind, arguments, c.TextOrNull("node"));
+        var named = c.TextOrNull("node");
+        if (kind.IsBalanced && named is not null && nodes.Running.All(role => role.Node.Id.Name != named))
+        {
+            // A lab's front door also sends the request again, to another node.
+            arguments = arguments.Set(Balanced.Retry.Name, "true");
+            named = null;
+        }
+
+        var roles = TargetsOf(nodes, kind, arguments, named);
         if (kind.OnlyReads?.Invoke(arguments) == true)
         {
             c.Line(kind.ValueIn!(SimulatedNodes.StateOf(roles[0])));
@@ -105,6 +113,21 @@ internal sealed partial class SimulatedCommands
         excerpt.Show(c, c.Node("node"), SimulatedNodes.AsSent(excerpt.Read(state, c.IntegerOrNull("from"), (int)c.Integer("limit"))));
     }
 
+    private void ShowLog(SimulatedNodes nodes, CommandContext c)
+    {
+        var request = c.TextOrNull("request");
+        var lines = nodes.Log.Where(line => request is null || RequestNotes.IdIn(line.Text) == request).ToList();
+        foreach (var (at, role, text) in lines)
+        {
+            LogSyntax.Show(c, at, role.Node.Name, "info", $"{Form.Name}/{role.Role}", text);
+        }
+
+        if (lines.Count == 0)
+        {
+            c.Line(LogSyntax.NoMatch, Tone.Dim);
+        }
+    }
+
     private void ShowStatus(SimulatedNodes nodes, CommandContext c)
     {
         if (Form.Status is { } status && nodes.Running.All(role => role.Address.Role != status.Roles[0] || !nodes.FactsOf(role).IsEmpty))
@@ -154,9 +177,9 @@ internal sealed partial class SimulatedCommands
     private void OrderCrash(SimulatedNodes nodes, CommandContext c)
     {
         var moment = Form.CrashMoments.First(one => one.Name == c.Text("point"));
-        var role = nodes.Find(moment.Role, c.NodeOrNull("node")).Address;
-        nodes.CrashPoint = (role, moment.Note);
-        c.Line($"{role.Node} will crash {moment.When}");
+        var role = nodes.Find(moment.Role, c.NodeOrNull("node"));
+        nodes.CrashPoint = new SimulatedCrash(role, moment);
+        c.Line($"{role.Node.Id} will crash {moment.When}");
     }
 
     private void Recover(SimulatedNodes nodes, CommandContext c, Reply reply)

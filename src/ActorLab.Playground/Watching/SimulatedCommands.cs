@@ -13,10 +13,13 @@ internal sealed partial class SimulatedCommands
     public SimulatedCommands(ClusterForm form, Set<NodeId> ids)
     {
         _ids = ids;
-
-        // The simulator can crash a node before a turn reaches the disk, but not between the disk and the messages.
-        Form = form with { CrashMoments = [.. form.CrashMoments.Where(moment => !moment.AfterDisk)] };
+        Form = form;
         var palettes = FaultPalettes();
+        if (form.Operations.Any(kind => kind.IsBalanced))
+        {
+            palettes.Add(new Palette("log", LogSyntax.Summary, [Reads(LogSyntax.Tail, ShowLog)]));
+        }
+
         if (PaletteSet.IsName(form.Name) && !PaletteSet.PromptWords.Contains(form.Name) && !palettes.Exists(one => one.Name == form.Name))
         {
             palettes.Insert(0, new Palette(form.Name, form.Summary, FormCommands()));

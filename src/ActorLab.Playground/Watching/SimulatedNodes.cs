@@ -7,10 +7,11 @@ namespace ActorLab.Playground;
 /// <summary>A simulator's nodes as the console sees them, and the commands that wait for them.</summary>
 internal sealed class SimulatedNodes
 {
+    private const int MaxLogLines = 40;
+
     private readonly ClusterForm _form;
     private readonly Dictionary<long, SimulatedOperation> _open = [];
     private readonly long _configuredBound;
-    private bool _isAtCrashPoint;
 
     public SimulatedNodes(ClusterForm form, Scenario scenario, SimulationOptions options)
     {
@@ -41,8 +42,10 @@ internal sealed class SimulatedNodes
 
     public List<Reply> Waiting { get; } = [];
 
-    /// <summary>The role whose node crashes in its next turn with such a note, before that turn reaches the disk.</summary>
-    public (Address Role, string Note)? CrashPoint { get; set; }
+    public SimulatedCrash? CrashPoint { get; set; }
+
+    /// <summary>The latest notes that name a request, each with the time on its node's clock.</summary>
+    public Queue<(long At, Address Role, string Text)> Log { get; } = [];
 
     public IEnumerable<RoleSlot> Running => Run.Places.Roles.Where(role => role.Node is { IsUp: true, IsPaused: false });
 
@@ -87,12 +90,10 @@ internal sealed class SimulatedNodes
     /// <summary>Lets time pass, and resumes each waiting command at the step that it waits for.</summary>
     public void RunUntil(Func<bool> condition, TimeSpan deadline)
     {
-        while (Run.RunUntil(ShouldStop, deadline - Run.Now) && _isAtCrashPoint)
+        while (Run.RunUntil(ShouldStop, deadline - Run.Now) && CrashPoint?.Due() is { } crash)
         {
-            var role = CrashPoint!.Value.Role;
             CrashPoint = null;
-            _isAtCrashPoint = false;
-            Run.Strike(new FaultAction.Crash(role.Node) { Losses = [new WriteLoss(role, Written: 0)] });
+            Run.Strike(crash);
         }
 
         bool ShouldStop(IWorld world)
@@ -103,7 +104,7 @@ internal sealed class SimulatedNodes
             }
 
             Waiting.RemoveAll(reply => !reply.IsWaiting);
-            return _isAtCrashPoint || condition();
+            return CrashPoint?.Due() is not null || condition();
         }
     }
 
@@ -121,12 +122,28 @@ internal sealed class SimulatedNodes
     private JsonObject JsonOf(RoleSlot role) =>
         new(FactsOf(role).Select(fact => KeyValuePair.Create(fact.Name, JsonSerializer.SerializeToNode(fact.Value))));
 
-    private void See(TurnSeen turn) => _isAtCrashPoint |= CrashPoint is { } point && point.Role == turn.Where
-        && turn.Effects.OfType<Effect.Note>().Any(note => note.Text.StartsWith(point.Note, StringComparison.Ordinal));
+    private void See(TurnSeen turn)
+    {
+        CrashPoint?.See(turn);
+        foreach (var effect in turn.Effects)
+        {
+            if (effect is Effect.Note note && turn.Input is not Input.Boot && RequestNotes.IdIn(note.Text) is not null)
+            {
+                var now = (long)Run.Now.TotalMicroseconds;
+                var clock = Run.Places.NodeAt(turn.Where.Node).Clock;
+                Log.Enqueue((clock.Epoch + now + clock.OffsetAt(now), turn.Where, note.Text));
+            }
+        }
+
+        while (Log.Count > MaxLogLines)
+        {
+            Log.Dequeue();
+        }
+    }
 
     private void Complete(Address role, IReadOnlyList<Effect> effects)
     {
-        if (_open.Count == 0 || _isAtCrashPoint)
+        if (_open.Count == 0 || (CrashPoint is { IsReached: true } point && point.Role == role))
         {
             return;
         }

@@ -64,7 +64,8 @@ internal sealed record SimulatorSetup(Scenario Scenario, SimulationOptions Optio
 
     private static SimulatorSetup OfCluster(ClusterForm form, ClusterLayout layout, Dictionary<string, int> values)
     {
-        var scenario = form.For(new ScenarioRequest(NodeId.Range(layout.Nodes).Select(node => node.Name), values, layout));
+        var request = new ScenarioRequest(NodeId.Range(layout.Nodes).Select(node => node.Name), values, layout);
+        var scenario = (form with { Build = form.BuildUnsharded ?? form.Build }).For(request);
         var options = new SimulationOptions
         {
             VirtualTime = Endless,

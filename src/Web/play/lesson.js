@@ -2,9 +2,10 @@
 import { button, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { LessonStage } from "../run/lesson-stage.js";
-import { prose, thoughtOf, transcriptOf } from "../run/lesson-view.js";
+import { prose, thoughtOf } from "../run/lesson-view.js";
 import { spotlight } from "../run/spotlight.js";
 import { Stopped } from "./engine.js";
+import { LessonEvidence } from "./lesson-evidence.js";
 import { LessonRun } from "./lesson-run.js";
 import { addressOf } from "./links.js";
 import { keepProgress, readProgress } from "./progress.js";
@@ -15,7 +16,7 @@ import { index, loadJson } from "./site.js";
 class Tour {
   #panel = make("section", { "class": "lesson panel", "aria-label": "Lesson" });
   #status = make("p", { role: "alert", class: "hint" });
-  #evidence = make("details", { class: "evidence" });
+  #evidence = new LessonEvidence();
   /** The index of the state that is shown. */
   #place = 0;
   /** Counts the reader's actions. One that has been overtaken draws nothing more. */
@@ -32,7 +33,8 @@ class Tour {
     this.#stage = new LessonStage(number => this.#run.shotAt(number));
     this.element = this.#stage.view;
     this.element.side.append(this.#panel);
-    this.element.centre.append(this.#evidence);
+    this.#stage.controls.before(this.#evidence.element);
+    this.#stage.controls.append(this.#evidence.opener);
   }
 
   get #lesson() {
@@ -150,20 +152,10 @@ class Tour {
       make("progress", { "max": steps, "value": number, "aria-label": "Progress" }), body, this.#status,
       make("div", { class: "head" }, this.#buttons(lesson, activity)));
     this.#panel.dataset.phase = activity ?? phase;
-    this.#showEvidence(lesson);
+    this.#evidence.show(lesson);
     this.highlight(lesson);
     if (phase === "seen") body.scrollTop = body.scrollHeight;
     if (hadFocus) /** @type {HTMLElement} */ (this.#panel.querySelector(".primary") ?? body).focus({ preventScroll: true });
-  }
-
-  /** @param {Lesson} lesson It is scrolled to the last line that the step looked for. */
-  #showEvidence(lesson) {
-    const transcript = transcriptOf(lesson.shots ? lesson : { ...lesson, phase: "ready" });
-    put(this.#evidence, make("summary", {}, "The commands, and the output that was checked"), transcript);
-    this.#evidence.open = !lesson.isStepped;
-    if (!transcript) return;
-    const mark = [...transcript.querySelectorAll(".good:first-child")].at(-1);
-    transcript.scrollTop = mark ? (mark.parentElement ?? mark).getBoundingClientRect().bottom - transcript.getBoundingClientRect().bottom + 8 : 0;
   }
 
   /** @param {Lesson} lesson */

@@ -11,7 +11,7 @@ import { RunView } from "./view.js";
 function captionOf({ note, frame: { akka, scenarios } }) {
   const turn = scenarios[0]?.time?.steps.at(-1)?.turn;
   const event = akka?.events[0];
-  if (note) return make("b", {}, note);
+  if (note !== undefined) return make("b", {}, note);
   if (event) return [make("span", { class: "dim" }, `At ${(event.at / 1e6).toFixed(1)} s: `), event.text];
   return turn && [turn.what, outcomeOf(turn)];
 }
@@ -22,7 +22,7 @@ export class LessonStage {
   #slider = make("input", { "type": "range", "aria-label": "The picture that is shown" });
   #clock = make("span", { class: "hint clock" });
   #again = button("Play again", () => this.backend.play(this.#range));
-  #controls = make("div", { class: "head replay" }, this.#again, this.#slider, this.#clock);
+  controls = make("div", { class: "head replay" }, this.#source, this.#again, this.#slider, this.#clock);
   #range = { from: 0, to: 0 };
   /** @type {string[] | undefined} Those of a step whose first frame has yet to come. */
   #looks;
@@ -35,8 +35,8 @@ export class LessonStage {
     this.view.classList.add("tour", "blank");
     verdict.dataset.part = "verdict";
     put(side);
-    centre.prepend(make("div", { class: "head source" }, this.#source, state.opener));
-    centre.append(this.#caption, verdict, this.#controls);
+    this.controls.append(state.opener);
+    centre.append(this.#caption, verdict, this.controls);
     state.want(false);
     this.#slider.addEventListener("input", () => this.backend.show(this.#slider.valueAsNumber));
     this.backend.frames.add(() => this.#show());

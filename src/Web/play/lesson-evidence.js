@@ -1,0 +1,40 @@
+// What a lesson's step has checked: the lines that it looked for, under the stage, and all its output one click away.
+import { openSheet } from "../base/dialogs.js";
+import { button, make, put } from "../base/dom.js";
+import { transcriptOf } from "../run/lesson-view.js";
+import { textOf } from "../run/output.js";
+
+/** @typedef {import("../run/lesson-view.js").Lesson} Lesson */
+/** @typedef {import("../run/backend.js").Cell} Cell */
+
+/** @param {Cell[]} cells The first cell of a command's output is its mark, or a blank. */
+const isMarked = ([first = ""]) => textOf(first) === "▶";
+
+/** @param {Lesson["transcript"]} transcript Keeps the marked lines. The first of each command follows that command. */
+function markedIn(transcript) {
+  /** @type {Cell[]} */
+  let command = [];
+  return transcript.flatMap(/** @returns {Lesson["transcript"]} */ ({ line = [], table }) => {
+    const cells = [line].flat();
+    const rows = table?.rows.filter(isMarked) ?? [];
+    if (cells.length === 1 && typeof cells[0] === "object" && cells[0].tone === "strong") command = [cells[0], " "];
+    if (table && rows.length > 0) return [{ line: command.splice(0) }, { table: { ...table, rows } }];
+    return isMarked(cells) ? [{ line: [...command.splice(0), ...cells] }] : [];
+  });
+}
+
+export class LessonEvidence {
+  element = make("div", { class: "evidence" });
+  opener = button("Commands", () => this.#lesson && openSheet("The commands of this step", transcriptOf(this.#lesson)));
+  /** @type {Lesson | undefined} */
+  #lesson;
+
+  /** @param {Lesson} lesson A step without pictures shows all its output in their place. */
+  show(lesson) {
+    const { shots, phase, isStepped, transcript } = lesson;
+    this.#lesson = { ...lesson, phase: "ready" };
+    if (!shots || phase === "missed") put(this.element, transcriptOf(this.#lesson));
+    else put(this.element, phase === "seen" && !isStepped && transcriptOf({ ...lesson, transcript: markedIn(transcript) }));
+    this.element.firstElementChild?.scrollTo(0, this.element.firstElementChild.scrollHeight);
+  }
+}
