@@ -73,6 +73,23 @@ public static class RaftMutants
         {
             Check = Elections("stage=1") with { Symmetry = false },
         },
+        Mutant.Of<RaftAttempts.HasNoLeader>(
+            RaftScenario.Family.WithDefault("colours", 2), "Section 5: one leader decides the order of the commands.",
+            [RaftProperties.StateMachineSafety.Name],
+            given => RaftAttempts.Leaderless(
+                RaftScenario.With(given, (members, options) => new RaftAttempts.HasNoLeader(members, options)))) with
+        {
+            Check = Elections("terms=1 colours=2") with { Symmetry = false },
+            Simulate = Servers(FaultMixes.Late, "colours=3"),
+        },
+        Of(
+            (members, options) => new RaftAttempts.ElectsItself(members, options),
+            "Section 5.2: a candidate wins only with the votes of a majority.",
+            RaftProperties.ElectionSafety) with { Check = Elections("terms=1") },
+        Of(
+            (members, options) => new RaftAttempts.CommitsAlone(members, options),
+            "Section 5.3: an entry is committed only when a majority has stored it.",
+            RaftProperties.LeaderCompleteness, RaftProperties.StateMachineSafety) with { Check = Elections("terms=2") },
     ];
 
     /// <summary>Three servers without clients, elections as in Figure 2; a message that never arrives is as good as lost.</summary>

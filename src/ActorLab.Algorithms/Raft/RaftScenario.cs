@@ -38,6 +38,7 @@ public static class RaftScenario
             ScenarioParameter.Switch("prevote", "PreVote and CheckQuorum; off: the elections of the paper's Figure 2", isOn: true),
             ScenarioParameter.Switch("leases", "followers give their leader a lease; off: one election timer, no CheckQuorum", isOn: true),
             ScenarioParameter.Switch("sessions", "clients open sessions and retry writes; off: they send each write once", isOn: true),
+            new ScenarioParameter("colours", "writes of red, blue and green to the key x, sent straight to n1, n2 and n3", 0, 0, 3),
         ],
         given => With(given, (members, options) => new RaftServer(members, options)))
     {
@@ -134,7 +135,7 @@ public static class RaftScenario
         }
 
         var (nodes, members) = (given["servers"], given["members"] == 0 ? given["servers"] : given["members"]);
-        var changes = Changes(given);
+        var changes = Changes(given).AddRange(ColourWrites(given).ToSeq());
         var scenario = Of(NodeId.Range(nodes), NodeId.Range(members), chosen, ClientOptions.Default, (voters, options) =>
         {
             var made = server(voters, options);
@@ -183,6 +184,12 @@ public static class RaftScenario
 
         static NodeId Node(int number) => new($"n{number}");
     }
+
+    /// <summary>Each comes from a user of its own, who opens no session and so has a negative id.</summary>
+    private static IEnumerable<PlannedOperation> ColourWrites(ScenarioArguments given) =>
+        Seq.Of("red", "blue", "green").Take(given["colours"]).Select((colour, i) => new PlannedOperation(
+            RaftServer.ServerOn(new NodeId($"n{(i % given["servers"]) + 1}")),
+            new StoreMessage.Request(-1 - i, 1, 1, new KvCommand.Put("x", colour))));
 
     private static Func<IWorld, bool>? Bound(int terms, int rounds, int stage) => (terms, rounds, stage) is (0, -1, 0) ? null : world =>
         (stage == 0 || RaftStages.IsWithin(stage, world)) && world.All<RaftState>().All(server =>

@@ -29,8 +29,9 @@ internal static class CoordinatorFigures
     private static ActorCard? CardOf(object state) => state switch
     {
         CoordinatedState process => new(
-            ("round", $"{process.Round}"),
+            ("round", Cards.OrNothing(process.Round == 0 ? null : process.Round)),
             ("estimate", Cards.OrNothing(process.Estimate)),
+            ("heard", Cards.List(process.Heard.Find(process.Round).Values.Select(ConsensusFigures.TextOf))),
             ("decided", Cards.OrNothing(process.Disk.Decided))),
         _ => null,
     };

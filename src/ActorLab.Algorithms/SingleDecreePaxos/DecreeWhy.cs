@@ -49,6 +49,8 @@ internal static class DecreeWhy
         Prepare(var number) => before.Promised >= number
             ? $"sends no promise for {number}: it has promised {before.Promised} (phase 1b)"
             : $"sends no promise for {number}, although it remembers no promise as high (phase 1b)",
+        Accept(var proposal) when PaxosAttempts.IsUnnumbered(proposal.Number) =>
+            $"{(after.Accepted == proposal ? "accepts" : "does not accept")} {Short(proposal.Value)}",
         Accept(var proposal) => $"{Accepting(proposal, before, after, turn.Sent<Accepted>() is not null)} (phase 2b)",
         _ => null,
     };

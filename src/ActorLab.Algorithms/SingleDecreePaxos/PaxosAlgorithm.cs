@@ -10,7 +10,7 @@ public static class PaxosAlgorithm
         Aliases = ["single-decree-paxos", "synod", "single-decree"],
         Families = [PaxosScenario.Family, PaxosDuel.Family],
         Lessons = Lesson.Embedded(typeof(PaxosAlgorithm), "paxos"),
-        Mutants = [.. PaxosMutants.All, .. PaxosDuel.Mutants],
+        Mutants = [.. PaxosMutants.All, .. PaxosDuel.Mutants, .. PaxosAttempts.All],
         OnCluster = [DecreeOnCluster.Form],
     };
 }

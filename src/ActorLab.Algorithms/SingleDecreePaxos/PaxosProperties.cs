@@ -179,5 +179,6 @@ public sealed class PaxosProperties(PaxosOptions options, Set<string> proposed)
         "; ",
         from ballot in VotesIn(world)
         from value in ballot.Value
-        select $"{string.Join(" and ", value.Value.Select(acceptor => acceptor.Node))} accepted {value.Key} in ballot {ballot.Key}");
+        let number = PaxosAttempts.IsUnnumbered(ballot.Key) ? "" : $" in ballot {ballot.Key}"
+        select $"{string.Join(" and ", value.Value.Select(acceptor => acceptor.Node))} accepted {value.Key}{number}");
 }

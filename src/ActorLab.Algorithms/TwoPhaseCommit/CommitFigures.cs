@@ -13,7 +13,9 @@ internal static class CommitFigures
         Card = CardOf,
         Layout = StageLayout.Columns,
         Figures = Draw,
-        Label = message => SaidIn(message)?.Text,
+        Label = message => message is VoteRequest<Map<string, long>> request
+            ? $"VoteRequest: {request.Changes.Values.Sum():+0;-0}"
+            : SaidIn(message)?.Text,
     };
 
     /// <summary>The oldest transaction in doubt, or else the newest.</summary>
@@ -86,11 +88,21 @@ internal static class CommitFigures
         CoordinatorState coordinator => new(
             ("voting", Cards.List(coordinator.Open.Keys)),
             ("commits", Cards.List(coordinator.Disk.Committed.Keys))),
-        ParticipantState { Log: var log } => new(
-            ("in doubt", Cards.List(log.InDoubt.Select(open => open.Key))),
-            ("decided", Cards.List(log.Decided.TakeLast(1).Select(last => $"{last.Value} {last.Key}")))),
+        ParticipantState<ParticipantDisk> { Disk: var disk } bank => new(
+        [
+            ("balance", Cards.List(disk.Balances.Values)),
+            ("on hold", Cards.List(disk.Balances.Keys.Select(disk.HeldOf))),
+            .. FieldsOf(bank.Log),
+        ]),
+        ParticipantState participant => new(FieldsOf(participant.Log)),
         _ => null,
     };
+
+    private static Seq<(string Name, Box Value)> FieldsOf(IParticipantLog log) =>
+    [
+        ("in doubt", Cards.List(log.InDoubt.Select(open => open.Key))),
+        ("decided", Cards.List(log.Decided.TakeLast(1).Select(last => $"{last.Value} {last.Key}"))),
+    ];
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

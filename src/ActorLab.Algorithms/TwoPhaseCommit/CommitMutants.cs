@@ -43,6 +43,9 @@ public static class CommitMutants
         {
             Check = new("drops=1"),
         },
+        Of(
+            options => new CommitsAtOnce(options), "Section 7.4: a participant that votes Yes waits for the coordinator's decision.",
+            CommitProperties.AC3, CommitProperties.AC1, CommitProperties.Conservation) with { Check = new("funds=5") },
     ];
 
     private static Mutant Of<T>(Func<CommitOptions, T> participant, string givesUp, params Seq<string> breaks)
@@ -57,6 +60,24 @@ public static class CommitMutants
             Check = new("crashes=1"),
             Simulate = new("participants=3 legs=3 accounts=2 funds=30 hurry=1", FaultMixes.Restless, quiet: 1, users: 2),
         };
+
+    /// <summary>One phase: it does its part if it can, and only reports that.</summary>
+    private sealed class CommitsAtOnce(CommitOptions options)
+        : Participant(options with { Patient = true }),
+            IHears<ParticipantState<ParticipantDisk>, WorkMessage<Map<string, long>>, CommitMessage>
+    {
+        public new ParticipantState<ParticipantDisk> Hear(
+            ParticipantState<ParticipantDisk> state, Address sender, WorkMessage<Map<string, long>> message, Turn<CommitMessage> turn)
+        {
+            var disk = base.Hear(state, sender, message, turn).Disk;
+            foreach (var (transaction, prepared) in disk.Prepared)
+            {
+                disk = disk.Do(prepared.Changes).WithLog(default, disk.Decided.Set(transaction, Decision.Commit), disk.Oldest);
+            }
+
+            return new(disk);
+        }
+    }
 
     private sealed class ForgetsItsVote(CommitOptions options) : Participant(options)
     {

@@ -1,5 +1,6 @@
 using ActorLab.Algorithms.Consensus;
 using ActorLab.Core;
+using ActorLab.Core.Figures;
 
 namespace ActorLab.Algorithms.WaitForAll;
 
@@ -33,7 +34,7 @@ public static class WaitForAllScenario
         return new Scenario
         {
             Name = "wait-for-all",
-            Illustration = new() { Facts = FactsOf, Card = ConsensusCards.Of },
+            Illustration = new() { Facts = FactsOf, Card = CardOf },
             Placements = processes.Select(at => new Placement(at, RoleBinding.Of(waiter(processes, options.Inputs)))).ToSeq(),
             Properties = ConsensusProperties.All,
             ValidEnd = ValidEnds.Fulfilling(ConsensusProperties.All),
@@ -42,6 +43,15 @@ public static class WaitForAllScenario
             Decision = ConsensusProperties.DecisionOf,
         };
     }
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        WaiterState waiter => new(
+            ("input", Cards.OrNothing(waiter.Disk.Input)),
+            ("heard", Cards.List(waiter.Heard.Values)),
+            ("decided", Cards.OrNothing(waiter.Disk.Decided))),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

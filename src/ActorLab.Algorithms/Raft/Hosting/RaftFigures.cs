@@ -20,14 +20,15 @@ internal static class RaftFigures
         Figures = run => [Logs(run), .. Majorities(run)],
         Label = message => message switch
         {
-            RequestVote ask => $"vote? term {ask.Term}",
+            RequestVote ask => $"RequestVote, term {ask.Term}",
             RequestVoteReply reply => $"{(reply.VoteGranted ? "yes" : "no")}: vote in term {reply.Term}",
             RequestPreVote ask => $"pre-vote? term {ask.NextTerm}",
             RequestPreVoteReply reply => reply.VoteGranted ? "yes: would vote" : "no: would not vote",
-            AppendEntries { Entries.IsEmpty: true } => "heartbeat",
-            AppendEntries { Entries.Count: 1 } one => $"append entry {one.PrevLogIndex + 1}",
-            AppendEntries many => $"append entries {many.PrevLogIndex + 1} to {many.PrevLogIndex + many.Entries.Count}",
+            AppendEntries { Entries.IsEmpty: true } => "AppendEntries: heartbeat",
+            AppendEntries { Entries.Count: 1 } one => $"AppendEntries: entry {one.PrevLogIndex + 1}",
+            AppendEntries many => $"AppendEntries: {many.PrevLogIndex + 1} to {many.PrevLogIndex + many.Entries.Count}",
             AppendEntriesReply reply => reply.Success ? $"ok: has {reply.Index}" : "refused",
+            Persisted own => $"saving entry {own.Index}",
             StoreMessage.Request request => KvLive.Describe(request.Command),
             StoreMessage.Read read => KvLive.Describe(read.Command),
             _ => null,
@@ -126,7 +127,8 @@ internal static class RaftFigures
     private static ActorCard? CardOf(object state) => state switch
     {
         RaftState { CurrentTerm: var term } server => new(
-            ("term", $"{term}"), ("voted", Cards.OrNothing(server.Disk.VotedFor)), ("commit", $"{server.CommitIndex}"))
+            ("term", $"{term}"), ("voted", Cards.OrNothing(server.Disk.VotedFor)), ("commit", $"{server.CommitIndex}"),
+            ("data", RaftAttempts.DataOf(server)))
         {
             Status = new(RaftOnCluster.WordFor(server.Role), server.Role == ServerRole.Leader ? Box.InkOf(term) : Ink.Plain),
             Row = "log",
