@@ -43,7 +43,7 @@ internal sealed class Observation
         }
 
         // A command with a see: line may fail, because the lesson may be looking for its error. Any other must succeed.
-        // So must a step in the checker, whose refusal lists what else could happen, in words that a pattern might match.
+        // So must one of the palette model, whose refusal lists what else could happen, in words that a pattern might match.
         var mustSucceed = command.See.IsEmpty || command.IsForModel;
         Miss ??= mustSucceed && outputs is not [.., Output.Exit { Code: ExitCode.Success }] ? "did not succeed" : null;
     }

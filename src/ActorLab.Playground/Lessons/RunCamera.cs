@@ -13,8 +13,8 @@ internal sealed class RunCamera(Reel reel, Run run, string source, Lock? gate = 
     /// <summary>Adds the moment that the run shows now.</summary>
     public void Shoot(string? note = null) => Add(ShotWeight.Essential, run.Now, note);
 
-    /// <summary>Adds that moment in case the step ends here, so that its last picture agrees with its last output.</summary>
-    public void Conclude(string note) => Add(ShotWeight.Routine, run.Now, note);
+    /// <summary>Adds that moment in case the step ends here.</summary>
+    public void Conclude(bool tellsLastTurn) => Add(ShotWeight.Routine, run.Now, tellsLastTurn ? null : "");
 
     /// <summary>Adds that moment, to be left out if the step has better ones.</summary>
     public void Offer()

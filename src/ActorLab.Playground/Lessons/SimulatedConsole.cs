@@ -18,11 +18,7 @@ internal sealed class SimulatedConsole
         _run = run;
         var without = run.Subject.Form.IsSharded ? ", without Akka.Cluster.Sharding" : "";
         Camera = new RunCamera(reel, run, $"The real code on simulated nodes{without}");
-        run.PassUntil(() => false, StartTime);
-        if (run.Now.Scene.Flights.Count > 0)
-        {
-            run.PassUntil(() => run.Now.Scene.Flights.Count == 0, StartTime + BetweenCommands);
-        }
+        run.PassUntil(() => false, StartTime + BetweenCommands);
     }
 
     public RunCamera Camera { get; }
@@ -31,21 +27,22 @@ internal sealed class SimulatedConsole
 
     public void Run(string line, Action<Output> write)
     {
-        Wait(BetweenCommands);
-        if (Commands.WordsOf(line) is ["time", ..])
-        {
-            var (_, name, given) = Commands.Parse(line, TimeCommands, _run.Subject.Nodes);
-            ControlTime(name, given.WritingTo(write));
-            return;
-        }
-
         try
         {
-            Finish(_run.Read(line) ?? Start(line), write);
+            if (Commands.WordsOf(line) is ["time", ..])
+            {
+                var (_, name, given) = Commands.Parse(line, TimeCommands, _run.Subject.Nodes);
+                ControlTime(name, given.WritingTo(write));
+            }
+            else
+            {
+                Finish(_run.Read(line) ?? Start(line), write);
+            }
         }
         finally
         {
-            Camera.Conclude($"After: {line}");
+            Wait(BetweenCommands);
+            Camera.Conclude(tellsLastTurn: _isPaused);
         }
     }
 

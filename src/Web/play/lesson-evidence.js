@@ -7,10 +7,13 @@ import { textOf } from "../run/output.js";
 /** @typedef {import("../run/lesson-view.js").Lesson} Lesson */
 /** @typedef {import("../run/backend.js").Cell} Cell */
 
+/** In letters. */
+const ONE_LINE = 70;
+
 /** @param {Cell[]} cells The first cell of a command's output is its mark, or a blank. */
 const isMarked = ([first = ""]) => textOf(first) === "▶";
 
-/** @param {Lesson["transcript"]} transcript Keeps the marked lines. The first of each command follows that command. */
+/** @param {Lesson["transcript"]} transcript Keeps the marked lines, each after its command. */
 function markedIn(transcript) {
   /** @type {Cell[]} */
   let command = [];
@@ -19,7 +22,9 @@ function markedIn(transcript) {
     const rows = table?.rows.filter(isMarked) ?? [];
     if (cells.length === 1 && typeof cells[0] === "object" && cells[0].tone === "strong") command = [cells[0], " "];
     if (table && rows.length > 0) return [{ line: command.splice(0) }, { table: { ...table, rows } }];
-    return isMarked(cells) ? [{ line: [...command.splice(0), ...cells] }] : [];
+    if (!isMarked(cells)) return [];
+    const fits = [...command, ...cells].map(textOf).join("").length <= ONE_LINE;
+    return fits ? [{ line: [...command.splice(0), ...cells] }] : [{ line: command.splice(0) }, { line }];
   });
 }
 

@@ -16,9 +16,18 @@ function captionOf({ note, frame: { akka, scenarios } }) {
   return turn && [turn.what, outcomeOf(turn)];
 }
 
+/** @param {import("./backend.js").Time["steps"]} steps Of a model without messages: a column for each process, and a row for each step. */
+function interleavingOf(steps) {
+  const turns = steps.map(step => step.turn).filter(turn => turn.role);
+  const processes = [...new Set(turns.map(turn => turn.role))].sort();
+  return make("table", {}, turns.map(turn => make("tr", {},
+    processes.map(process => make("td", {}, process === turn.role && [turn.what, outcomeOf(turn)])))));
+}
+
 export class LessonStage {
   #source = make("span", { class: "hint" });
   #caption = make("p", { "class": "caption", "data-part": "caption" });
+  #interleaving = make("div", { class: "interleaving scroll", tabindex: 0 });
   #slider = make("input", { "type": "range", "aria-label": "The picture that is shown" });
   #clock = make("span", { class: "hint clock" });
   #again = button("Play again", () => this.backend.play(this.#range));
@@ -36,7 +45,7 @@ export class LessonStage {
     verdict.dataset.part = "verdict";
     put(side);
     this.controls.append(state.opener);
-    centre.append(this.#caption, verdict, this.controls);
+    centre.append(this.#interleaving, this.#caption, verdict, this.controls);
     state.want(false);
     this.#slider.addEventListener("input", () => this.backend.show(this.#slider.valueAsNumber));
     this.backend.frames.add(() => this.#show());
@@ -69,6 +78,9 @@ export class LessonStage {
     say(this.#source, shot.source);
     say(this.#clock, shot.frame.play?.name);
     update(this.#caption, [at, shot.frame.play?.saved], () => captionOf(shot));
+    this.#interleaving.hidden = shot.frame.nodes.length > 0;
+    put(this.#interleaving, !this.#interleaving.hidden && interleavingOf(scenario?.time?.steps ?? []));
+    this.#interleaving.querySelector("tr:last-child")?.scrollIntoView({ block: "nearest" });
     if (this.#looks) this.#chooseFigure(figureIn(this.#looks));
     this.#looks = undefined;
   }

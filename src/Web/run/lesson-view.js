@@ -47,7 +47,7 @@ function verdictOf({ answer, choices, whyNot }, right, kinds) {
   return [
     isWrong && make("p", { class: "why not" }, make("b", { class: "bad" }, "You chose: "), prose(choices[answer], kinds), " ",
       whyNot && make("span", {}, prose(whyNot, kinds))),
-    make("p", { class: "why right" }, make("b", { class: "good" }, answer === right ? "You were right: " : "What happened: "),
+    make("p", { class: "why right" }, make("b", { class: "good" }, answer === right ? "You were right: " : "The answer: "),
       prose(choices[right], kinds)),
   ];
 }
