@@ -13,6 +13,9 @@ import { index, loadJson } from "./site.js";
 
 /** @typedef {import("../run/lesson-view.js").Lesson} Lesson */
 
+/** A step that runs by itself first leaves this much time to read. */
+const READING_MS_PER_LETTER = 25;
+
 class Tour {
   #panel = make("section", { "class": "lesson panel", "aria-label": "Lesson" });
   #status = make("p", { role: "alert", class: "hint" });
@@ -82,14 +85,14 @@ class Tour {
   /** @param {number} place A step that asks nothing of the reader runs at once. */
   async #enter(place) {
     this.#place = place;
-    const { phase, challenge } = this.#lesson;
+    const { phase, challenge, say } = this.#lesson;
     this.#draw(this.#lesson, "waiting");
     await this.#stage.show(this.#lesson, false);
-    if (phase === "ready" && !challenge) await this.#runStep();
+    if (phase === "ready" && !challenge) await this.#runStep(null, say.length * READING_MS_PER_LETTER);
   }
 
   /** @param {number | null} answer The explanation waits until the stage has shown what happens. */
-  async #runStep(answer = null) {
+  async #runStep(answer = null, delay = 0) {
     /** @type {Lesson} */
     const running = { ...this.#lesson, phase: "running", answer };
     this.#draw(running, "waiting");
@@ -97,7 +100,7 @@ class Tour {
     this.#run.onProgress = text => put(this.#status, text);
     await this.#run.run(answer);
     this.#draw(running, "playing");
-    await this.#stage.show(this.#lesson, true);
+    await this.#stage.show(this.#lesson, true, delay);
   }
 
   async #next() {
@@ -174,7 +177,7 @@ class Tour {
     const forward = (label, work, kind = "primary") => button(label, () => this.#act(work), { "class": kind, "aria-keyshortcuts": "ArrowRight" });
     const isBusy = activity === "waiting";
     const ways = {
-      waiting: () => button("Stop waiting", () => this.#run.stop()),
+      waiting: () => make("button", { disabled: "" }, "Running…"),
       running: () => undefined,
       playing: () => forward("Skip to the result", () => this.#stage.show(this.#lesson, false), ""),
       predict: () => forward("Just show me", () => this.#runStep(), ""),
@@ -186,7 +189,9 @@ class Tour {
     return [
       button("Back", () => this.#act(() => this.#enter(this.#place - 1)), { "disabled": isBusy || this.#place === 0, "aria-keyshortcuts": "ArrowLeft" }),
       ways[activity ?? phase](),
-      button("Explore from here", () => this.#explore(), { class: "explore", disabled: isBusy || !shots }),
+      isBusy
+        ? button("Stop waiting", () => this.#run.stop(), { class: "explore" })
+        : button("Explore from here", () => this.#explore(), { class: "explore", disabled: !shots }),
     ];
   }
 }

@@ -55,8 +55,9 @@ export class LessonStage {
    * Resolves once the step's last picture is shown, or the reader has chosen another.
    * @param {Pick<import("./lesson-view.js").Lesson, "shots" | "look">} step
    * @param {boolean} plays Whether the pictures before the last are shown too.
+   * @param {number} [delay] Milliseconds before they begin to move.
    */
-  async show({ shots, look }, plays) {
+  async show({ shots, look }, plays, delay) {
     this.backend.pause();
     if (!shots) {
       this.view.classList.add("blank");
@@ -66,7 +67,7 @@ export class LessonStage {
     this.#looks = look;
     Object.assign(this.#slider, { min: shots.from, max: shots.to, disabled: shots.from === shots.to });
     this.#again.disabled = this.#slider.disabled;
-    await (plays ? this.backend.play(shots) : this.backend.show(shots.to));
+    await (plays ? this.backend.play(shots, delay) : this.backend.show(shots.to));
   }
 
   #show() {
@@ -76,7 +77,7 @@ export class LessonStage {
     this.view.verdict.hidden = !scenario?.verdicts?.some(verdict => verdict.standing !== "idle");
     this.#slider.valueAsNumber = at;
     say(this.#source, shot.source);
-    say(this.#clock, shot.frame.play?.name);
+    say(this.#clock, shot.frame.play?.saved.setup.steered ? "" : shot.frame.play?.name);
     update(this.#caption, [at, shot.frame.play?.saved], () => captionOf(shot));
     this.#interleaving.hidden = shot.frame.nodes.length > 0;
     put(this.#interleaving, !this.#interleaving.hidden && interleavingOf(scenario?.time?.steps ?? []));

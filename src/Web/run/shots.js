@@ -66,11 +66,12 @@ export class ShotBackend extends Backend {
   }
 
   /** @param {Range} range Resolves at its end, or when the reader takes over. */
-  async play({ from, to }) {
+  async play({ from, to }, delay = 0) {
     const play = ++this.#plays;
+    const startsAt = performance.now() + delay;
     const half = Math.max(MIN_SHOT_MS, Math.min(MAX_SHOT_MS, STEP_MS / (to - from))) / 2;
-    const goesOn = async () => {
-      await new Promise(resume => setTimeout(resume, half));
+    const goesOn = async (millis = half) => {
+      await new Promise(resume => setTimeout(resume, millis));
       return play === this.#plays;
     };
     for (let number = from; number < to && !calm.matches; number++) {
@@ -78,6 +79,7 @@ export class ShotBackend extends Backend {
       if (play !== this.#plays) return;
       if (number + 2 <= to) this.#load(number + 2).catch(() => {});
       if (JSON.stringify(shot.frame.play?.saved) === JSON.stringify(next.frame.play?.saved)) continue;
+      if (!await goesOn(startsAt - performance.now())) return;
       this.#draw(number, shot, half, flight => !isIn(flight, next) && (next.hasLostMessage ? "lost" : "arrives"));
       if (!await goesOn()) return;
       this.#draw(number + 1, next, half, flight => !isIn(flight, shot) && "leaves");

@@ -1,7 +1,7 @@
 // Highlights the parts of a stage that a lesson speaks of. It does so by rules of style, which outlast each new frame.
 
-const GLOW = "outline: 3px solid var(--gold); outline-offset: 2px; border-radius: .4em;";
-const MARKER = "background: var(--side2); box-shadow: 0 0 0 2px var(--gold); border-radius: .2em;";
+const GLOW = "outline: 6px solid var(--marker); outline-offset: 1px;";
+const MARKER = "background: var(--side2); box-shadow: 0 0 0 3px var(--marker); border-radius: .2em;";
 
 /** @param {string} look A node, an address, a role, a message or a part of the page, and perhaps a part of that. */
 function ruleOf(look) {
