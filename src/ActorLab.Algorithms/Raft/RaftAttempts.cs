@@ -26,15 +26,10 @@ internal static class RaftAttempts
         {
             Facts = state => state is RaftState server ? WritesOf(server).Select(write => $"applies {write}") : [],
             Card = state => state is RaftState server
-                ? new ActorCard(("data", DataOf(server)), ("log", Cards.List(WritesOf(server)))) { Status = "running" }
+                ? new ActorCard(("data", RaftDataCards.DataOf(server)), ("log", Cards.List(WritesOf(server)))) { Status = "running" }
                 : null,
         },
     };
-
-    /// <summary>The store on a card, which has room for one key.</summary>
-    public static Box DataOf(RaftState server) => server.Machine.Values.Count > 1
-        ? Counted.Of(server.Machine.Values.Count, "key")
-        : Cards.List(server.Machine.Values.Select(pair => SafeText.Shorten($"{pair.Key} = {pair.Value}", 16)));
 
     private static IEnumerable<string> WritesOf(RaftState server) =>
         server.Log.Entries.Select(entry => KvLive.Describe(entry.Command)).OfType<string>();

@@ -70,6 +70,9 @@ public static class RaftProperties
         Covers = Coverage.When(
             "replicated entry", world => world.All<RaftState>().Count(server => server.State.Log.LastIndex > 0) > 1),
         Assumes = Premise.CrashFaults,
+        Explain = world => Conflicts(world, (one, other, index) =>
+                SharedIndexes(one.Log, other.Log).Any(later => later > index && one.Log[later].Term == other.Log[later].Term))
+            .Select(conflict => $"{conflict}, although they share a later one").FirstOrDefault(),
     };
 
     public static readonly Property.Always LeaderCompleteness = new(
@@ -102,6 +105,8 @@ public static class RaftProperties
             "entry that two servers applied",
             world => world.All<RaftState>().Count(server => server.State.LastApplied > 0) > 1),
         Assumes = Premise.CrashFaults,
+        Explain = world => Conflicts(world, (one, other, index) => index <= Math.Min(one.LastApplied, other.LastApplied))
+            .Select(conflict => $"{conflict}, and each has applied its own").FirstOrDefault(),
     };
 
     public static readonly Property.Always SnapshotsAgree = new(
@@ -143,6 +148,22 @@ public static class RaftProperties
         before = happening.Before as RaftState;
         after = (happening.After as RaftState)!;
         return after is not null;
+    }
+
+    /// <summary>In words, each index at which two servers have different entries, if that difference matters.</summary>
+    private static IEnumerable<string> Conflicts(IWorld world, Func<RaftState, RaftState, long, bool> matters) =>
+        from one in world.All<RaftState>()
+        from other in world.All<RaftState>()
+        from index in SharedIndexes(one.State.Log, other.State.Log)
+        where one.State.Log[index] != other.State.Log[index] && matters(one.State, other.State, index)
+        select $"{one.Address.Node} and {other.Address.Node} differ in entry {index}";
+
+    private static IEnumerable<long> SharedIndexes(Log one, Log other)
+    {
+        for (var index = Math.Max(one.SnapshotIndex, other.SnapshotIndex) + 1; index <= Math.Min(one.LastIndex, other.LastIndex); index++)
+        {
+            yield return index;
+        }
     }
 
     /// <summary>The judge of a long run forgets the first entries, and so may know only when the last one was committed.</summary>

@@ -144,6 +144,7 @@ public static class RaftScenario
         });
         return scenario with
         {
+            Illustration = given["colours"] > 0 ? RaftDataCards.AddTo(scenario.Illustration) : scenario.Illustration,
             Placements = given.IsOn("sessions") ? scenario.Placements : WithoutSessions(scenario.Placements, chosen),
             Workload = Enumerable.Range(1, given["operations"]).Select(number => Plan(number, given)).ToSeq().AddRange(changes)
                 .AddRange(RaftStages.Workload(stage)),

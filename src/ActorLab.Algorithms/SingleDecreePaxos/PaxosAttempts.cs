@@ -49,7 +49,7 @@ internal static class PaxosAttempts
 
     private static ActorCard? CardOf(object state) => state switch
     {
-        ProposerState proposer => CardOf("value", proposer.Value) with { Status = proposer.Value is null ? "idle" : "has proposed" },
+        ProposerState proposer => CardOf("wants", proposer.Value) with { Status = proposer.Value is null ? "idle" : "has proposed" },
         AcceptorState acceptor => CardOf("accepted", acceptor.Disk.Accepted?.Value),
         LearnerState learner => CardOf("learned", learner.Learned),
         _ => null,

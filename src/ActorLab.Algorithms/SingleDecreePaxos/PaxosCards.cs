@@ -9,7 +9,7 @@ internal static class PaxosCards
     public static ActorCard? Of(object state) => state switch
     {
         ProposerState { Phase: ProposerPhase.Done } => new() { Status = "done" },
-        ProposerState proposer => new(("value", ValueOf(proposer.Value)), ("round", $"{proposer.Disk.Round}"))
+        ProposerState proposer => new(("wants", ValueOf(proposer.Value)), ("round", $"{proposer.Disk.Round}"))
         {
             Status = proposer.Phase switch { ProposerPhase.Preparing => "phase 1", ProposerPhase.Accepting => "phase 2", _ => "idle" },
         },

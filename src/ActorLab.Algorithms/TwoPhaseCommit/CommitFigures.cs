@@ -85,24 +85,27 @@ internal static class CommitFigures
 
     private static ActorCard? CardOf(object state) => state switch
     {
-        CoordinatorState coordinator => new(
-            ("voting", Cards.List(coordinator.Open.Keys)),
-            ("commits", Cards.List(coordinator.Disk.Committed.Keys))),
-        ParticipantState<ParticipantDisk> { Disk: var disk } bank => new(
+        CoordinatorState coordinator => WithoutEmptyFields(
+            ("voting", string.Join(", ", coordinator.Open.Keys)),
+            ("commits", string.Join(", ", coordinator.Disk.Committed.Keys))),
+        ParticipantState { Log: var log } => WithoutEmptyFields(
         [
-            ("balance", Cards.List(disk.Balances.Values)),
-            ("on hold", Cards.List(disk.Balances.Keys.Select(disk.HeldOf))),
-            .. FieldsOf(bank.Log),
+            .. state is ParticipantState<ParticipantDisk> bank ? MoneyOf(bank.Disk) : [],
+            ("in doubt", string.Join(", ", log.InDoubt.Select(open => open.Key))),
+            .. log.Decided.TakeLast(1).Select(last => ("decided", $"{last.Value} {last.Key}")),
         ]),
-        ParticipantState participant => new(FieldsOf(participant.Log)),
         _ => null,
     };
 
-    private static Seq<(string Name, Box Value)> FieldsOf(IParticipantLog log) =>
+    /// <summary>The sums over a participant's accounts.</summary>
+    private static Seq<(string, string)> MoneyOf(ParticipantDisk disk) =>
     [
-        ("in doubt", Cards.List(log.InDoubt.Select(open => open.Key))),
-        ("decided", Cards.List(log.Decided.TakeLast(1).Select(last => $"{last.Value} {last.Key}"))),
+        (disk.Balances.Count == 1 ? "balance" : "total", $"{disk.Balances.Values.Sum()}"),
+        ("on hold", disk.Balances.Keys.Sum(disk.HeldOf) is var held and > 0 ? $"{held}" : ""),
     ];
+
+    private static ActorCard WithoutEmptyFields(params Seq<(string Name, string Text)> fields) =>
+        new(fields.Where(field => field.Text != "").Select(field => (field.Name, new Box(field.Text))).ToSeq());
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

@@ -127,8 +127,7 @@ internal static class RaftFigures
     private static ActorCard? CardOf(object state) => state switch
     {
         RaftState { CurrentTerm: var term } server => new(
-            ("term", $"{term}"), ("voted", Cards.OrNothing(server.Disk.VotedFor)), ("commit", $"{server.CommitIndex}"),
-            ("data", RaftAttempts.DataOf(server)))
+            ("term", $"{term}"), ("voted", Cards.OrNothing(server.Disk.VotedFor)), ("commit", $"{server.CommitIndex}"))
         {
             Status = new(RaftOnCluster.WordFor(server.Role), server.Role == ServerRole.Leader ? Box.InkOf(term) : Ink.Plain),
             Row = "log",
