@@ -13,17 +13,33 @@ internal static class GeneralsFigures
     {
         Facts = FactsOf,
         Card = CardOf,
-        Figures = Draw,
-        Label = message => ((message as CampMessage.Word)?.Said ?? message) is GeneralsMessage said
-            ? LabelOf(said.Saying.Path, said.Saying.Order)
-            : null,
+        Figures = run => Draw(run, statesRule: true),
+        Groups = Commander,
+        Label = message => SaidIn(message) switch
+        {
+            GeneralsMessage.Signed signed => $"{signed.Order}, signed {string.Join(", ", signed.Path.Generals)}",
+            GeneralsMessage.Oral oral => LabelOf(oral.Path, oral.Order),
+            _ => null,
+        },
         IsPlumbing = message => message is CampMessage and not CampMessage.Word,
         IsTraitor = state => state is CampState camp
             ? camp.Battles.Values.Any(battle => battle is { IsOver: false, General: not (null or GeneralState.Loyal) })
             : state is not GeneralState.Loyal,
     };
 
-    private static IEnumerable<Figure> Draw(RunSoFar run)
+    /// <summary>For mutants, whose lieutenants may decide by another rule than the one that the figures state.</summary>
+    public static Scenario WithoutRule(Scenario scenario) =>
+        scenario with { Illustration = Illustration with { Figures = run => Draw(run, statesRule: false) } };
+
+    private static GeneralsMessage? SaidIn(object message) => (message as CampMessage.Word)?.Said ?? message as GeneralsMessage;
+
+    /// <summary>Nobody is outlined where several generals have given orders.</summary>
+    private static IEnumerable<ActorGroup> Commander(RunSoFar run) =>
+        run.Messages.Where(sent => SaidIn(sent.Message)?.Saying.Path.Count == 1).Select(sent => sent.From).Distinct().ToList() is [var only]
+            ? [new(new("commander", Ink.Purple), only.Role, [only.Node])]
+            : [];
+
+    private static IEnumerable<Figure> Draw(RunSoFar run, bool statesRule)
     {
         var battle = run.Messages.Select(sent => sent.Message).OfType<CampMessage.Word>().LastOrDefault()?.Battle;
         var generals = battle is { } id
@@ -43,7 +59,7 @@ internal static class GeneralsFigures
             return [Opinions(generals, words)];
         }
 
-        var says = Verdict(generals, words);
+        var says = Verdict(generals, words, statesRule);
         Figure[] figures = [WhoToldWhom(says, generals, words), Majorities(says, generals, words)];
         return generals.Count <= MaxInRing ? figures : figures.Reverse();
     }
@@ -89,7 +105,7 @@ internal static class GeneralsFigures
             [["", .. headings, "decides"], .. rows]);
     }
 
-    private static string Verdict(Map<NodeId, GeneralState?> generals, List<Told> words)
+    private static string Verdict(Map<NodeId, GeneralState?> generals, List<Told> words, bool statesRule)
     {
         if (words is not [var first, ..])
         {
@@ -103,9 +119,12 @@ internal static class GeneralsFigures
                       select (general.Key, Decision: decision)).ToList();
         var order = (generals.Find(commander) as GeneralState.Loyal)?.Heard.Find(RelayPath.Of(commander));
         var deeds = string.Join(", ", obeyed.Select(one => $"{one.Key} obeys {one.Decision}"));
-        var rule = first.Sent.Message is GeneralsMessage.Signed or CampMessage.Word { Said: GeneralsMessage.Signed }
-            ? "A lieutenant obeys the one order with good signatures; with none or several, he retreats."
-            : "A lieutenant obeys the majority of what he hears. Silence counts as retreat, and so does a tie.";
+        var rule = SaidIn(first.Sent.Message) switch
+        {
+            _ when !statesRule => "Dashed messages are still under way.",
+            GeneralsMessage.Signed => "A lieutenant obeys the one order with good signatures; with none or several, he retreats.",
+            _ => "A lieutenant obeys the majority of what he hears. Silence counts as retreat, and so does a tie.",
+        };
         if (generals.Values.OfType<GeneralState.Loyal>()
             .Any(loyal => loyal.Heard.Keys.Concat(loyal.Signed.Values).Any(path => path.Count > 2)))
         {
@@ -169,7 +188,7 @@ internal static class GeneralsFigures
     private static ActorCard? CardOf(object state) => state switch
     {
         GeneralState.Loyal loyal => new(
-            ("holds", Cards.List(loyal.Heard.Values.Concat(loyal.Signed.Keys).CountBy(order => order)
+            ("holds", Cards.List(loyal.Heard.Values.Concat(loyal.Signed.Keys).Order(StringComparer.Ordinal).CountBy(order => order)
                 .Select(same => $"{same.Value} {same.Key}"))),
             ("decides", loyal.Decision is { } decision ? new Box(decision, InkOf(decision)) : Cards.OrNothing(null))),
         CampState camp when camp.Battles.Values.LastOrDefault()?.General is { } general => CardOf(general),
@@ -180,7 +199,8 @@ internal static class GeneralsFigures
     {
         GeneralState.Loyal loyal =>
         [
-            .. loyal.Heard.Select(heard => $"has heard {heard.Value} on the path {heard.Key}"),
+            .. loyal.Heard.Select(heard =>
+                $"has heard that {string.Join(" said that ", heard.Key.Generals.Reverse())} said {heard.Value}"),
             .. loyal.Signed.Select(order => $"holds {order.Key}, signed {order.Value}"),
         ],
         CampState camp => camp.Battles.Values.Select(battle => battle.General).OfType<object>().SelectMany(FactsOf),

@@ -41,7 +41,8 @@ public static class GeneralsMutants
 
     private static Mutant OneCommander<T>(Func<Council, T> loyal, string givesUp, params Seq<string> breaks)
         where T : General =>
-        Mutant.Of<T>(GeneralsScenario.Family, givesUp, breaks, given => GeneralsScenario.Of(GeneralsScenario.OneCommander(given), loyal));
+        Mutant.Of<T>(GeneralsScenario.Family, givesUp, breaks, given =>
+            GeneralsFigures.WithoutRule(GeneralsScenario.Of(GeneralsScenario.OneCommander(given), loyal)));
 
     private static Mutant AllOpinions<T>(Func<Council, T> loyal, string givesUp, params Seq<string> breaks)
         where T : General =>

@@ -25,6 +25,7 @@ internal static class SnapshotLive
         {
             BankCommand.Take => "take",
             BankCommand.Send(var to, var amount) => $"send {to} {amount}",
+            AccountStatement statement => $"a balance of {statement.Balance}, and {Counted.Of(statement.Snapshots.Count, "snapshot")}",
             GlobalSnapshot snapshot => $"{snapshot.Id}: total {snapshot.Total}, {snapshot.InFlight} of it in channels",
             _ => null,
         },

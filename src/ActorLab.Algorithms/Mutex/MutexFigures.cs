@@ -13,14 +13,19 @@ internal static class MutexFigures
     {
         Facts = FactsOf,
         Card = state => state is MutexState { Disk: var disk }
-            ? new(("request", Cards.OrNothing(disk.Phase == Phase.Outside ? null : disk.Requests.Number())))
-            {
-                Status = disk.Phase == Phase.Inside ? new("inside", Ink.Purple) : null,
-            }
+            ? new(FieldsOf(disk)) { Status = disk.Phase == Phase.Inside ? new("inside", Ink.Purple) : null }
             : null,
         Groups = MaekawaLocks,
         Figures = run => [Waits(run), Clocks(run)],
-        Label = message => message is MutexMessage && !IsOfCounter(message) ? $"{message}" : null,
+        Label = message => message switch
+        {
+            Read => "Read",
+            Value value => $"Value {value.Count}",
+            Write write => $"Write {write.Count}",
+            Written => "Written",
+            MutexMessage and not (Work or Worked) => $"{message}",
+            _ => null,
+        },
     };
 
     /// <summary>In Maekawa's algorithm, the nodes that have lent their lock to the same requester.</summary>
@@ -32,7 +37,9 @@ internal static class MutexFigures
         orderby members.Count() descending
         select new ActorGroup(new($"locked for {members.Key}", Ink.Blue), MutexProcess.RoleName, [.. members]);
 
-    private static bool IsOfCounter(object message) => message is Read or Value or Write or Written or Work or Worked;
+    private static Seq<(string, Box)> FieldsOf(MutexDisk disk) => disk.Requests is LamportDatabase known
+        ? [("clock", $"{known.Clock}"), ("queue", Cards.List(known.WholeQueue()))]
+        : [("request", Cards.OrNothing(disk.Phase == Phase.Outside ? null : disk.Requests.Number()))];
 
     private static Graph Waits(RunSoFar run)
     {

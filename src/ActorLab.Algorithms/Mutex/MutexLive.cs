@@ -16,7 +16,7 @@ internal static class MutexLive
         },
         Caption = state => (state as MutexState)?.Disk.Phase.ToString().ToLowerInvariant(),
         Collects = (state, lab) => state is MutexState { Disk: { Phase: Phase.Waiting, Requests: not MaekawaDatabase and var known } }
-            ? new("replies", Math.Max(0, lab.Nodes.Count - 1 - known.WaitsFor().Count), lab.Nodes.Count - 1)
+            ? new("replies", Math.Max(0, lab.Nodes.Count - 1 - YetToReply(known).Count), lab.Nodes.Count - 1)
             : null,
 
         // The mark outlasts the stay, and must not read as if the node were still inside.
@@ -28,9 +28,12 @@ internal static class MutexLive
     private static IEnumerable<NodeId> Inside(IWorld world) =>
         world.All<MutexState>().Where(one => one.State.Disk.Phase == Phase.Inside).Select(one => one.Address.Node);
 
+    /// <summary>In Lamport's algorithm a process also waits for those that have replied, but are ahead in its queue.</summary>
+    private static Set<NodeId> YetToReply(Database known) => known is LamportDatabase lamport ? lamport.Unheard : known.WaitsFor();
+
     private static StateRow QueueOf(Database known) => known switch
     {
-        LamportDatabase lamport => Requests("queue", lamport.Ours is { } ours ? lamport.Queue.Add(ours) : lamport.Queue),
+        LamportDatabase lamport => Requests("queue", lamport.WholeQueue()),
         MaekawaDatabase maekawa => Requests("locked for", maekawa.LockedFor is { } holder ? maekawa.Queue.Prepend(holder) : []),
         _ => Nodes("defers", known.Defers()),
     };

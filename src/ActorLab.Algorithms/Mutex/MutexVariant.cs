@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using ActorLab.Core.Figures;
 
 namespace ActorLab.Algorithms.Mutex;
 
@@ -12,6 +13,8 @@ public sealed record MutexVariant(string Name, Func<MutexOptions, MutexProcess> 
 
     /// <summary>Whether the algorithm relies on links that keep order.</summary>
     public bool NeedsFifo { get; init; }
+
+    internal StageLayout Layout { get; init; }
 
     /// <summary>For a cluster: processes with reliable links and no workload.</summary>
     public Scenario OnNodes(Set<NodeId> nodes) => Of(nodes, Process).OverReliableLinks();
@@ -58,7 +61,7 @@ public sealed record MutexVariant(string Name, Func<MutexOptions, MutexProcess> 
         return new Scenario
         {
             Name = Name,
-            Illustration = MutexFigures.Illustration,
+            Illustration = MutexFigures.Illustration with { Layout = Layout },
             Placements =
             [
                 new Placement(counter, RoleBinding.Of(new Counter(nodes))),

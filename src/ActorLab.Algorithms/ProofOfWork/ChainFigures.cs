@@ -14,8 +14,25 @@ internal static class ChainFigures
     {
         Facts = FactsOf,
         Card = CardOf,
-        Figures = run => [BlockFigure.Of<MinerState, Block>(run, Rule, state => state.Tree, BoxOf)],
+        Figures = run => Draw(run, Rule),
+        Label = message => message switch
+        {
+            ChainMessage.NewPayments(var payments) => InWords(payments),
+            ChainMessage.NewBlocks([var block]) => $"block {block.Height} by {block.Coinbase.Miner}",
+            ChainMessage.NewBlocks(var blocks) => Counted.Of(blocks.Count, "block"),
+            ChainMessage.GetBlocks => "any new blocks?",
+            _ => null,
+        },
     };
+
+    /// <summary>A run of one block has no tree to show, so its cards take the whole stage.</summary>
+    public static Illustration OfOneBlock { get; } = Illustration with { Layout = StageLayout.Rows };
+
+    /// <summary>For mutants, which may not follow the rule that the figure states.</summary>
+    public static Scenario WithoutRule(Scenario scenario) =>
+        scenario with { Illustration = scenario.Illustration with { Figures = run => Draw(run, "") } };
+
+    private static Figure[] Draw(RunSoFar run, string rule) => [BlockFigure.Of<MinerState, Block>(run, rule, state => state.Tree, BoxOf)];
 
     private static Box BoxOf(MinerState state, TreeNode<Block> block)
     {
@@ -25,8 +42,18 @@ internal static class ChainFigures
 
     private static ActorCard? CardOf(object state) => state switch
     {
-        MinerState miner => new(("head", $"{miner.Tree.Head.Hash}"[^6..]), ("mempool", $"{miner.Mempool.Payments.Count}")),
+        MinerState { Tree.Head: var head } miner => new(
+            ("head", Cards.OrNothing(head.Height == 0 ? null : $"{head.Hash.Hex[..2]}..{head.Hash} by {head.Value.Coinbase.Miner}")),
+            ("mempool", Cards.OrNothing(InWords(miner.Mempool.Payments))),
+            ("ledger", Cards.List(ChainRules.Users.Select(user => $"{user}\u00a0{miner.Chain.BalanceOf(user)}")))),
         _ => null,
+    };
+
+    private static string? InWords(Seq<Payment> payments) => payments switch
+    {
+        [] => null,
+        [var only] => $"{only.From} pays {only.To} {only.Amount}",
+        _ => Counted.Of(payments.Count, "payment"),
     };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch

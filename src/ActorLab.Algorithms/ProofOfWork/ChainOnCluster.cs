@@ -29,7 +29,13 @@ internal static class ChainOnCluster
             Legend = $"Each block names its miner, and +2 means two payments. Dashed blocks have fewer than {Settled} confirmations. No node follows a faded one.",
             Rows = state => Rows((MinerState)state),
             Caption = state => $"height {((MinerState)state).Tree.Head.Height}",
-            Describe = command => command is ChainCommand.Pay pay ? $"pay {pay.From} {pay.To} {pay.Amount}" : null,
+            Describe = value => value switch
+            {
+                ChainCommand.Pay pay => $"pay {pay.From} {pay.To} {pay.Amount}",
+                Report { Lines: [var first, ..] } => first.Split(" (")[0], // The hashes that follow are too long for a caption.
+                _ => ChainFigures.Illustration.Label(value),
+            },
+            Why = WhyIgnored,
             Load = (n, _) => $"pay {ChainRules.Users[(int)(n % 3)]} {ChainRules.Users[(int)((n + 1) % 3)]} {1 + (n % 7)}",
             Rate = 1,
             JudgesFrom = _ => true,
@@ -41,6 +47,19 @@ internal static class ChainOnCluster
         var given = new ScenarioArguments(ChainScenario.Name, Parameters, request.Parameters);
         var difficulty = new Difficulty(Difficulty.BitsFor(1 << 8), 16, TimeSpan.FromMilliseconds(given["spacing"])) { First = Difficulty.BitsFor(1 << 15) };
         return new ChainScenario(request.Nodes.ToSet(), difficulty) { Slice = 500, IsAuto = given.IsOn("auto") }.Build();
+    }
+
+    private static string? WhyIgnored(Happening turn)
+    {
+        if (turn is not { Received: ChainMessage.NewPayments([var payment]), After: MinerState { Mempool: var mempool } }
+            || mempool.Payments.Contains(payment))
+        {
+            return null;
+        }
+
+        return payment.Signature == "" ? $"ignores the payment: {payment.From} has not signed it"
+            : payment.Inputs.All(mempool.Coins.Contains) ? null
+            : "ignores the payment: its coin is already spent, or unknown here";
     }
 
     private static Seq<Fact> Inspect(MinerState state) =>

@@ -77,6 +77,7 @@ public sealed record ChainScenario(Set<NodeId> Nodes, Difficulty Difficulty)
         Seq<Property> witnesses = blocks < 3 ? [] : payments < 2 ? [ChainProperties.Reorganises] : [ChainProperties.Reorganises, ChainProperties.LosesAPayment];
         return scenario with
         {
+            Illustration = blocks == 1 ? ChainFigures.OfOneBlock : scenario.Illustration,
             Workload =
             [
                 .. Enumerable.Range(0, payments).Select(i => new PlannedOperation(

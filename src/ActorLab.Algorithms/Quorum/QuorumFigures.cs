@@ -11,6 +11,7 @@ internal static class QuorumFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = CardOf,
         Groups = LastQuorums,
         Figures = Draw,
         Label = message => message switch
@@ -86,6 +87,15 @@ internal static class QuorumFigures
         var outcome = earlier.Copy.Version.IsAfter(read.Copy.Version) ? "an older version" : "that version, or a newer one";
         return $"the quorums {(both.Count == 0 ? "do not meet" : $"meet at {string.Join(", ", both)}")}. The read returned {outcome}.";
     }
+
+    /// <summary>A replica shows the key that changed last.</summary>
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        ReplicaState { Disk: var disk } when disk.RowOf(disk.LastKey).Copy is { Value: { } value } copy =>
+            new(("holds", $"{disk.LastKey} = {value}"), ("version", $"{copy.Version}")),
+        ReplicaState { Disk.Rows.IsEmpty: true } => new(("holds", new("nothing", Ink.Dim))),
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

@@ -1,5 +1,6 @@
 using ActorLab.Core;
 using ActorLab.Core.Figures;
+using static ActorLab.Cluster.Crdt.CrdtCards;
 
 namespace ActorLab.Cluster.Crdt;
 
@@ -12,13 +13,18 @@ internal static class CrdtFigures
     private const string WriteRule = "the later write wins";
     private const string SeenRule = "what either side has seen";
 
-    public static Illustration Illustration { get; } = new()
+    public static Illustration Of(ScenarioArguments given, bool showsBookkeeping = true)
     {
-        Facts = FactsOf,
-        Card = CardOf,
-        Figures = run => [LastMerge(run), Replicas(run)],
-        Label = message => message is GossipMessage.Gossip gossip ? $"state with {Counted.Of(gossip.Known.Count, "update")}" : null,
-    };
+        var cards = new CrdtCards((CrdtType)given["type"], showsBookkeeping);
+        return new Illustration
+        {
+            Facts = FactsOf,
+            Card = cards.CardOf,
+            Layout = given["replicas"] == 2 ? StageLayout.Rows : StageLayout.Automatic,
+            Figures = run => [LastMerge(run), Replicas(run)],
+            Label = cards.LabelOf,
+        };
+    }
 
     private static Grid Replicas(RunSoFar run)
     {
@@ -114,24 +120,12 @@ internal static class CrdtFigures
     private static IEnumerable<Entry> EntriesOf(string name, RegisterProjection? register) =>
         register is null ? [] : [new(name, $"{register.Value} at {register.Timestamp}", WriteRule)];
 
-    private static string DotsOf(Map<NodeId, long> dots) => string.Join(' ', dots.Select(dot => $"{dot.Key}:{dot.Value}"));
-
     /// <param name="Name">Its row.</param>
     /// <param name="Text">Its value.</param>
     /// <param name="Rule">How two of them merge; null for an element of a set, where that depends on what each side has seen.</param>
     /// <param name="Dots">The adds of an element, or the latest that a set has seen.</param>
     /// <param name="SeenName">For an element, the name of the entry that has what its set has seen.</param>
     private sealed record Entry(string Name, string Text, string? Rule, Map<NodeId, long> Dots = default, string? SeenName = null);
-
-    private static ActorCard? CardOf(object state) => state switch
-    {
-        GossiperState { Replica: var replica } gossiper => new(
-            ("set", $"{replica.SetValue}"),
-            ("counter", $"{replica.CounterValue}"),
-            ("register", $"{replica.Register?.Value ?? "–"}"),
-            ("updates seen", $"{gossiper.Known.Count}")),
-        _ => null,
-    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

@@ -22,17 +22,44 @@ public static class CrdtMutants
         Of(
             (members, interval) => new GossipsOnce(members, interval), "Section 2.1: replicas send their state infinitely often, so that losses do not matter.",
             "replicas=2 updates=1 drops=0 duplicates=0", CrdtProperties.Convergence),
+        Of(
+            (members, interval) => new Overwrites(members, interval), "Section 2.1: a replica merges the state that it gets with its own.",
+            "replicas=2 type=1 updates=2", CrdtProperties.CountersCount, CrdtProperties.StrongEventualConsistency),
+        Of(
+            (members, interval) => new KeepsTheLargerTotal(members, interval), "G-Counter: a merge compares the counts node by node.",
+            "replicas=2 type=1 updates=2", CrdtProperties.CountersCount),
     ];
 
     private static Mutant Of<T>(Func<Set<NodeId>, TimeSpan, T> make, string givesUp, string check, params Seq<string> breaks)
         where T : Gossiper =>
-        Mutant.Of<T>(CrdtScenario.Family, givesUp, breaks, given => CrdtScenario.With(given, make)) with
+        Mutant.Of<T>(CrdtScenario.Family, givesUp, breaks, given => ScenarioOf(given, make)) with
         {
             Check = new(check),
             Simulate = new("type=0 updates=0", FaultMixes.Restless with { CrashEvery = TimeSpan.Zero }),
         };
 
-    private sealed class SumsAtMerge(Set<NodeId> members, TimeSpan interval) : Gossiper(members, interval)
+    private static Scenario ScenarioOf<T>(ScenarioArguments given, Func<Set<NodeId>, TimeSpan, T> make)
+        where T : Gossiper =>
+        CrdtScenario.With(given, make) with
+        {
+            Illustration = CrdtFigures.Of(given, showsBookkeeping: !typeof(T).IsSubclassOf(typeof(Naive))),
+        };
+
+    /// <summary>Its mistake can be seen from the values alone, so the stage shows only those.</summary>
+    private abstract class Naive(Set<NodeId> members, TimeSpan interval) : Gossiper(members, interval);
+
+    private sealed class Overwrites(Set<NodeId> members, TimeSpan interval) : Naive(members, interval)
+    {
+        protected override Replica Merge(Replica mine, Replica theirs) => theirs;
+    }
+
+    private sealed class KeepsTheLargerTotal(Set<NodeId> members, TimeSpan interval) : Naive(members, interval)
+    {
+        protected override Replica Merge(Replica mine, Replica theirs) =>
+            base.Merge(mine, theirs) with { Grows = theirs.Grows.Value > mine.Grows.Value ? theirs.Grows : mine.Grows };
+    }
+
+    private sealed class SumsAtMerge(Set<NodeId> members, TimeSpan interval) : Naive(members, interval)
     {
         protected override Replica Merge(Replica mine, Replica theirs) => base.Merge(mine, theirs) with
         {
@@ -48,7 +75,7 @@ public static class CrdtMutants
                 : base.Merge(mine, theirs);
     }
 
-    private sealed class CollectsTombstonesEarly(Set<NodeId> members, TimeSpan interval) : Gossiper(members, interval)
+    private sealed class CollectsTombstonesEarly(Set<NodeId> members, TimeSpan interval) : Naive(members, interval)
     {
         protected override ReplicaProjection Keep(ReplicaProjection replica)
         {

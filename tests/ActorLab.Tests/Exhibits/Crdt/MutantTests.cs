@@ -10,6 +10,8 @@ public sealed class MutantTests
     [InlineData("crdt:no-tie-break", CrdtProperties.LastWriterWins)]
     [InlineData("crdt:collects-tombstones-early", CrdtProperties.ObservedRemove)]
     [InlineData("crdt:gossips-once", CrdtProperties.Convergence)]
+    [InlineData("crdt:overwrites", CrdtProperties.CountersCount)]
+    [InlineData("crdt:keeps-the-larger-total", CrdtProperties.CountersCount)]
     public void Each_mutant_is_caught_by_the_property_that_should_where_the_right_one_passes(string name, string property)
     {
         var mutant = CrdtMutants.All.Single(one => one.Family.Name == name);
