@@ -121,7 +121,7 @@ internal static class GeneralsFigures
         var deeds = string.Join(", ", obeyed.Select(one => $"{one.Key} obeys {one.Decision}"));
         var rule = SaidIn(first.Sent.Message) switch
         {
-            _ when !statesRule => "Dashed messages are still under way.",
+            _ when !statesRule => "A message is dashed until it arrives.",
             GeneralsMessage.Signed => "A lieutenant obeys the one order with good signatures; with none or several, he retreats.",
             _ => "A lieutenant obeys the majority of what he hears. Silence counts as retreat, and so does a tie.",
         };
@@ -185,14 +185,14 @@ internal static class GeneralsFigures
 
     private sealed record Told(PastMessage Sent, RelayPath Path, string Order);
 
-    private static ActorCard? CardOf(object state) => state switch
+    private static ActorCard CardOf(object state) => state switch
     {
         GeneralState.Loyal loyal => new(
             ("holds", Cards.List(loyal.Heard.Values.Concat(loyal.Signed.Keys).Order(StringComparer.Ordinal).CountBy(order => order)
                 .Select(same => $"{same.Value} {same.Key}"))),
             ("decides", loyal.Decision is { } decision ? new Box(decision, InkOf(decision)) : Cards.OrNothing(null))),
         CampState camp when camp.Battles.Values.LastOrDefault()?.General is { } general => CardOf(general),
-        _ => null,
+        _ => new(),
     };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch

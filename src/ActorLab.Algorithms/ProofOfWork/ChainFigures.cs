@@ -43,9 +43,9 @@ internal static class ChainFigures
     private static ActorCard? CardOf(object state) => state switch
     {
         MinerState { Tree.Head: var head } miner => new(
-            ("head", Cards.OrNothing(head.Height == 0 ? null : $"{head.Hash.Hex[..2]}..{head.Hash} by {head.Value.Coinbase.Miner}")),
+            ("head", Cards.OrNothing(head.Height == 0 ? null : $"{head.Hash.Hex[..2]}..{head.Hash}")),
             ("mempool", Cards.OrNothing(InWords(miner.Mempool.Payments))),
-            ("ledger", Cards.List(ChainRules.Users.Select(user => $"{user}\u00a0{miner.Chain.BalanceOf(user)}")))),
+            ("ledger", Cards.List(ChainRules.Users.Select(user => $"{user} {miner.Chain.BalanceOf(user)}")))),
         _ => null,
     };
 
