@@ -12,10 +12,11 @@ internal sealed class Branch(ActorSystem system, IActorRef accounts, IActorRef t
 {
     private const int Shards = 12;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
     private static readonly GCounterKey Visits = new("visits");
 
     private readonly IActorRef _replicator = DistributedData.Get(system).Replicator;
+
+    private TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(3);
 
     public static async Task<Branch> Open(ActorSystem system)
     {
@@ -31,14 +32,28 @@ internal sealed class Branch(ActorSystem system, IActorRef accounts, IActorRef t
         return new Branch(system, accounts, tickets, display);
     }
 
+    public Branch WithPatience(TimeSpan patience) => new(system, accounts, tickets, display) { Patience = patience };
+
+    /// <summary>Takes a request by its name, as a console or a generated load has it.</summary>
+    public Task<long> Serve(string request, string accountId, long amount) => request switch
+    {
+        "deposit" => Deposit(accountId, amount),
+        "balance" => BalanceOf(accountId),
+        "ticket" => TakeTickets(amount),
+        "last-ticket" => LastTicket(),
+        "visit" => Visit(),
+        "visits" => KnownVisits(),
+        "display" => DisplayedTicket(),
+        "stall" => AskForTicket(display, new Display.Stall(TimeSpan.FromMilliseconds(amount))),
+        _ => throw new ArgumentException($"The bank takes no request called {request}."),
+    };
+
     /// <summary>Returns the new balance.</summary>
     public async Task<long> Deposit(string accountId, long amount) =>
         (await accounts.Ask<Balance>(new Deposit(accountId, amount), Patience).ConfigureAwait(false)).Amount;
 
     public async Task<long> BalanceOf(string accountId) =>
         (await accounts.Ask<Balance>(new GetBalance(accountId), Patience).ConfigureAwait(false)).Amount;
-
-    public Task<long> TakeTicket() => TakeTickets(1);
 
     /// <summary>Takes all or none, and returns the number of the last.</summary>
     public Task<long> TakeTickets(long count) => AskForTicket(tickets, new TakeTickets(count));
@@ -49,11 +64,12 @@ internal sealed class Branch(ActorSystem system, IActorRef accounts, IActorRef t
     public Task<long> DisplayedTicket() => AskForTicket(display, new GetLastTicket());
 
     /// <summary>Adds to this node's replica of the counter, so it also works during a partition. Gossip tells the others.</summary>
-    public Task CountVisit()
+    public async Task<long> Visit()
     {
         var self = Akka.Cluster.Cluster.Get(system).SelfUniqueAddress;
         var update = Dsl.Update(Visits, GCounter.Empty, WriteLocal.Instance, visits => visits.Increment(self));
-        return _replicator.Ask<UpdateSuccess>(update, Patience);
+        await _replicator.Ask<UpdateSuccess>(update, Patience).ConfigureAwait(false);
+        return await KnownVisits().ConfigureAwait(false);
     }
 
     /// <summary>The visits that this node knows of.</summary>
@@ -63,7 +79,7 @@ internal sealed class Branch(ActorSystem system, IActorRef accounts, IActorRef t
         return answer is GetSuccess found ? (long)found.Get(Visits).Value : 0;
     }
 
-    private static async Task<long> AskForTicket(IActorRef actor, object question) =>
+    private async Task<long> AskForTicket(IActorRef actor, object question) =>
         (await actor.Ask<Ticket>(question, Patience).ConfigureAwait(false)).Number;
 
     /// <summary>A node that lacks the role in the settings of sharding gets a proxy instead of a region.</summary>

@@ -14,17 +14,14 @@ internal sealed class BankApp : ClusterApp
         Counter("tickets", (node, _, count) => At(node).TakeTickets(count), (node, _) => At(node).LastTicket(), keys: 1);
 
         // These promise less: a visit is only in memory, and a display may miss a ticket.
-        Operation("visit", (node, _) => Visit(At(node)));
+        Operation("visit", (node, _) => At(node).Visit());
         Operation("display", (node, _) => At(node).DisplayedTicket());
     }
+
+    internal override async Task<object?> RunForConsole(AppNode node, OperationOrder order) =>
+        await At(node).WithPatience(order.Limit).Serve(order.F, order.Key, order.Value).ConfigureAwait(false);
 
     private static Branch At(AppNode node) => node.Service<Task<Branch>>() is { IsCompletedSuccessfully: true } opening
         ? opening.Result
         : throw new OperationRefusedException($"The branch on {node.Name} is not open yet.");
-
-    private static async Task<long> Visit(Branch branch)
-    {
-        await branch.CountVisit().ConfigureAwait(false);
-        return await branch.KnownVisits().ConfigureAwait(false);
-    }
 }

@@ -12,12 +12,14 @@ internal sealed record SettingsReport(string? ForLink, List<HoconSetting> Used, 
 /// <summary>How a run has gone up to the moment that is shown. Its events come oldest first.</summary>
 internal sealed record RunReport(string TraceHash, RequestTotals Requests, AkkaEvent[] Events);
 
-/// <summary>Answers the page's requests, in the protocol of the algorithms' <see cref="Engine"/>. It holds one run.</summary>
+/// <summary>Answers the page's requests, in the protocol of the algorithms' <see cref="Engine"/>. It holds one run or lesson.</summary>
 internal sealed class ClusterEngine(Action<string> report)
 {
     private const int MaxMomentsAtOnce = 20;
 
     private ClusterRun? _run;
+
+    private LessonDesk Lessons => field ??= new((plan, _) => new ClusterLessonHost(plan, report));
 
     private ClusterRun Run => _run ?? throw new BadInput("No run is open.");
 
@@ -28,6 +30,8 @@ internal sealed class ClusterEngine(Action<string> report)
         "settings" => Examine(request.TextOrNull("hocon")),
         "report" => new RunReport($"{Run.Now.TraceHash:x16}", Run.Now.Requests, [.. Run.Now.Path().SelectMany(moment => moment.News)]),
         "command" => Obey(request.Text("line")),
+        "reply" => Run.Now.ReplyTo(request.Text("id")),
+        "lesson" => Lessons.Answer(request),
         var move => Move(move, request),
     };
 
@@ -69,7 +73,7 @@ internal sealed class ClusterEngine(Action<string> report)
     private Frame Obey(string line)
     {
         var reply = Run.Obey(line);
-        return ClusterFrames.Of(Run) with { Reply = reply };
+        return ClusterFrames.Of(Run) with { Reply = reply == Run.Now.Reply ? Run.Now.ReplyTo(reply.Id) : Replies.Of(reply) };
     }
 
     private Frame Move(string move, JsonNode request)

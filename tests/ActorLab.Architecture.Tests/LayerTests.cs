@@ -53,7 +53,7 @@ public sealed class LayerTests
         ["ActorLab.BrowserCluster"] =
         [
             "ActorLab.Core", "ActorLab.Console", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Seeded", "ActorLab.Agent",
-            "ActorLab.Applications", "ActorLab.Bank", "ActorLab.Playground",
+            "ActorLab.Applications", "ActorLab.Bank", "ActorLab.Playground", "ActorLab.Exhibits",
         ],
         ["ActorLab.Site"] =
         [

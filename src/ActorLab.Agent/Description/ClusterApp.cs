@@ -162,6 +162,10 @@ public abstract partial class ClusterApp
         return _signIn is null || isSetUp ? RunNow(node, order) : RunSignedIn(node, order, _signIn);
     }
 
+    /// <summary>Runs an order that belongs to no workload. Only the built-in application has such commands.</summary>
+    internal virtual Task<object?> RunForConsole(AppNode node, OperationOrder order) =>
+        throw new OperationRefusedException($"The description has nothing called {order.Workload}.");
+
     private static Func<AppNode, OperationOrder, Task<object?>> WriteOrRead<T>(
         Func<AppNode, string, long, Task> write, Func<AppNode, string, Task<T>> read) =>
         async (node, order) => order.F == "read" ? await read(node, order.Key) : await Done(write(node, order.Key, order.Value));
@@ -186,7 +190,7 @@ public abstract partial class ClusterApp
     private Task<object?> RunNow(AppNode node, OperationOrder order) =>
         order.Workload == AppDemands.Step ? _code[(int)order.Value](node)
         : _workloads.TryGetValue(order.Workload, out var workload) ? workload.Run(node, order)
-        : throw new OperationRefusedException($"The description has nothing called {order.Workload}.");
+        : RunForConsole(node, order);
 
     private NodeGroup AddNodes(string program, int count)
     {

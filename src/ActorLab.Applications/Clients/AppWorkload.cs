@@ -138,7 +138,7 @@ internal sealed class AppWorkload(Application application) : IWorkload
         }
     }
 
-    private static Call Plain(Address client, string workload, string f, string? key, long? value = null, TimeSpan? limit = null) => new(
+    public static Call Plain(Address client, string workload, string f, string? key, long? value = null, TimeSpan? limit = null) => new(
         client, new PlainCall(f, key, value), RequestFor(new OperationOrder(workload, f, key ?? "", value ?? 0, limit ?? Limit)),
         answer => new CallEnd(Outcome.Ok, answer.Body?["reply"]));
 

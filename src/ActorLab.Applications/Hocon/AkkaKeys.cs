@@ -23,13 +23,27 @@ internal static class AkkaKeys
     public static bool IsKnown(string path) => HasDefault(path) || HasDefault(path.Replace(".sharding.distributed-", ".distributed-"))
         || Array.Exists(OpenSections, section => path.StartsWith(section, StringComparison.Ordinal));
 
+    /// <exception cref="BadInput">Akka has no such key.</exception>
+    public static string DefaultOf(string path)
+    {
+        var value = Defaults.Root;
+        foreach (var name in path.Split('.'))
+        {
+            value = value?.GetObject()?.GetKey(name);
+        }
+
+        return value?.IsObject() == false
+            ? HoconSetting.TextOf(value)
+            : throw new BadInput($"{Core.SafeText.Shorten(path, 100)} has no default. {Suggestion(path)}");
+    }
+
     /// <summary>Looks among the neighbours of the first part that is unknown.</summary>
     public static string Suggestion(string path)
     {
         var section = Defaults.Root;
         foreach (var name in path.Split('.'))
         {
-            if (section.GetChildObject(name) is not { } inner)
+            if (section.GetObject()?.GetKey(name) is not { } inner)
             {
                 var nearest = Suggest.Nearest(name, section.GetObject()?.Items.Keys.ToList() ?? []);
                 return nearest is null ? "Akka's default settings have no such key." : $"Did you mean {nearest}?";

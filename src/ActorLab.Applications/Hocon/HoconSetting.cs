@@ -44,7 +44,7 @@ internal sealed record HoconSetting(string? Node, string Path, string Value, int
     public static Config ToConfig(IEnumerable<HoconSetting> settings) =>
         ConfigurationFactory.ParseString(string.Concat(settings.Select(setting => $"{setting.Path} = {setting.Value}\n")));
 
-    private static string TextOf(HoconValue value)
+    public static string TextOf(HoconValue value)
     {
         if (!value.IsString())
         {

@@ -12,7 +12,24 @@ namespace ActorLab.Applications;
 /// <param name="Entities">A sample of what entities did last, the newest first.</param>
 internal sealed record AkkaFrame(
     long Now, AkkaNode[] Nodes, SingletonFrame[] Singletons, AkkaSentence[] Explanation, AkkaEvent[] Events, AkkaLogLine[] Log,
-    EntityStep[] Entities);
+    EntityStep[] Entities)
+{
+    /// <summary>The nodes that get little processor time. Only the frames of an application tell.</summary>
+    public string[]? Starved { get; init; }
+
+    /// <summary>What the actors and the journal hold. Only a lesson's run in the browser reads that.</summary>
+    public HeldValue[]? Values { get; init; }
+
+    /// <summary>The parts of the stage that a lesson has introduced so far; null to show all.</summary>
+    public string[]? Parts { get; init; }
+}
+
+/// <param name="Node">Null for the journal, which is on no node.</param>
+/// <param name="Part">Its kind, by which a lesson shows and highlights it.</param>
+/// <param name="Name">Of what holds it.</param>
+/// <param name="Text">A few words.</param>
+/// <param name="Detail">Shown less prominently.</param>
+internal sealed record HeldValue(string? Node, string Part, string Name, string Text, string? Detail = null);
 
 /// <param name="Name">Of the process.</param>
 /// <param name="Life">As in <see cref="Core.NodeFrame"/>.</param>

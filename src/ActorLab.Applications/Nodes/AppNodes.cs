@@ -28,6 +28,9 @@ internal sealed class AppNodes(Application application) : INodePrograms
     /// <summary>Whether its journal may have the events of an earlier lab.</summary>
     public bool MayHaveOldData { get; private set; }
 
+    /// <summary>It wins over the other settings, from each node's next start on.</summary>
+    public BankTuning Tuning { get; set; } = BankTuning.None;
+
     public ProcessOutput Output { get; private set; } = null!;
 
     public AgentReports Reports => Output.Reports;
@@ -77,11 +80,12 @@ internal sealed class AppNodes(Application application) : INodePrograms
             HttpPort = config.ClientPort,
 
             // Only the first seed may found a cluster, and only the lab knows when no node can be in one.
-            Seeds = KeepsSeeds ? null : config.MayFoundCluster == true ? [node] : [.. _supervisor.Names.Where(name => name != node)],
+            Seeds = Tuning.Seeds
+                ?? (KeepsSeeds ? null : config.MayFoundCluster == true ? [node] : [.. _supervisor.Names.Where(name => name != node)]),
             Roles = program.Roles,
             Size = Application.Nodes.Count,
             HasClaims = program.HasClients && Application.Demands.Claims.Length > 0,
-            Settings = new(Application.Request.Settings),
+            Settings = Settings(),
             Folder = data,
             Schema = _postgres is null ? null : PostgresStore.SchemaOf(config.LabId, ""),
             KeepsJournal = Application.Request.KeepsJournal,
@@ -134,6 +138,17 @@ internal sealed class AppNodes(Application application) : INodePrograms
     }
 
     public void Dispose() => Output?.Dispose();
+
+    private Dictionary<string, string> Settings()
+    {
+        var settings = new Dictionary<string, string>(Application.Request.Settings);
+        foreach (var setting in Tuning.Settings)
+        {
+            settings[setting.Path] = setting.Value;
+        }
+
+        return settings;
+    }
 
     /// <summary>An application that is written for another database lacks those of the lab.</summary>
     private static string[] Drivers() =>

@@ -17,12 +17,15 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
     private const int MaxText = 160;
 
     private readonly WholeCluster _cluster = new();
-    private readonly KeptWrites _writes = new(startsEmpty, staleFor);
+    private KeptWrites _writes = new(startsEmpty, staleFor);
 
     public RequestLog Requests { get; } = new();
 
     /// <inheritdoc cref="KeptWrites.IsInDoubt"/>
     public bool IsInDoubt(string key) => _writes.IsInDoubt(key);
+
+    /// <summary>For when the journal was erased on purpose.</summary>
+    public void ForgetWrites() => _writes = new(startsEmpty, staleFor);
 
     public PendingRequest Begin(WatchedRequest request, long now) => _writes.Begin(request, now);
 

@@ -45,12 +45,11 @@ internal sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
 
     public void Answered(PendingRequest pending, long now, object? reply, long? calmSince)
     {
-        if (pending.Request.Key is not { } key || _broken is not null)
+        if (pending.Request.Key is not { } key || _broken is not null || !_ledgers.TryGetValue(key, out var ledger))
         {
             return;
         }
 
-        var ledger = _ledgers[key];
         if (pending.Request.Adds is { } value)
         {
             ledger.Acknowledge(value);

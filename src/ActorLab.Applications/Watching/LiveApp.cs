@@ -78,7 +78,35 @@ internal sealed class LiveApp
     public async Task<bool> Operate()
     {
         var (call, pending) = Begin();
-        var ended = await _clients.Send(call, CancellationToken.None).ConfigureAwait(false);
+        await Send(call, pending, CancellationToken.None).ConfigureAwait(false);
+        return true;
+    }
+
+    /// <summary>Sends an operation from the console. It is judged with the load, whose reads may see its effect.</summary>
+    public Task<CallEnd> Operate(WatchedRequest request, OperationOrder order, CancellationToken stopped)
+    {
+        PendingRequest pending;
+        lock (_gate)
+        {
+            pending = _watch.Begin(request, TraceRing.Now);
+        }
+
+        var client = new Address(new NodeId(request.Node), "client");
+        return Send(AppWorkload.Plain(client, order.Workload, order.F, order.Key, order.Value, order.Limit), pending, stopped);
+    }
+
+    /// <inheritdoc cref="AppWatch.ForgetWrites"/>
+    public void ForgetWrites()
+    {
+        lock (_gate)
+        {
+            _watch.ForgetWrites();
+        }
+    }
+
+    private async Task<CallEnd> Send(Call call, PendingRequest pending, CancellationToken stopped)
+    {
+        var ended = await _clients.Send(call, stopped).ConfigureAwait(false);
         var answer = ended.Outcome != Outcome.Ok ? ended.Reason : ended.Reply switch
         {
             null => "done",
@@ -96,7 +124,7 @@ internal sealed class LiveApp
             _watch.End(pending, TraceRing.Now, ended.Outcome, Secrets.Shorten(answer, 200), reply);
         }
 
-        return true;
+        return ended;
     }
 
     /// <summary>Runs until it is stopped, also without a page: a split is judged by how long it lasts.</summary>

@@ -6,23 +6,28 @@ using ActorLab.Playground;
 
 namespace ActorLab.BrowserCluster;
 
-/// <summary>The console at one moment of a run. Its commands end at once, since no time passes while they run.</summary>
+/// <summary>The console at one moment of a run. No time passes while a command runs, so a request ends at a later moment.</summary>
 internal sealed class ClusterConsole
 {
     private readonly HashSet<Command> _acting = new(ReferenceEqualityComparer.Instance);
     private readonly Set<NodeId> _ids;
     private readonly Func<LiveCluster> _reach;
+    private readonly int _moment;
 
     /// <param name="now">What was seen.</param>
     /// <param name="reach">Brings the nodes to that moment, which can take a while.</param>
-    public ClusterConsole(ClusterMoment now, Func<LiveCluster> reach)
+    /// <param name="hasBank">False if the nodes run only the replicator.</param>
+    public ClusterConsole(ClusterMoment now, Func<LiveCluster> reach, bool hasBank)
     {
         _ids = [.. now.Akka.Nodes.Select(node => new NodeId(node.Name))];
         _reach = reach;
+        _moment = now.Number;
         var verdict = FaultSyntax.Verdict with { Parameters = [FaultSyntax.Verdict.Parameters[0].Optional()], Example = "live verdict" };
         var inspector = new InspectorPalettes(new InProcessCluster(() => now.Akka, node => reach()[node].View));
         var actor = inspector.Actor;
         _acting.Add(actor.Commands.Single(command => command.Name == "crash"));
+        var requests = hasBank ? new BankPalette(new BrowserBank(reach)).Palette : NodeReplica.PaletteOver(reach);
+        _acting.UnionWith(requests.Commands.Where(command => command.Name != BankPalette.Defaults.Name));
         Palettes = new PaletteSet(
         [
             InspectorPalettes.With(inspector.Cluster, NodeCommands.OnMembers.Select(Acts)),
@@ -43,6 +48,7 @@ internal sealed class ClusterConsole
             ]),
             new Palette("journal", JournalSyntax.Summary, [.. PlanCommands.OnJournals.Select(Acts)]),
             new Palette("live", "The verdict.", [With(verdict, c => VerdictTable.Show(c, now.Verdicts, ClusterMoment.NameOf))]),
+            requests,
         ]);
     }
 
@@ -52,19 +58,33 @@ internal sealed class ClusterConsole
     public bool OnlyReads(string line) => !_acting.Contains(Parse(line).Command);
 
     /// <summary>A refusal is thrown, unless the command only reads and has printed something.</summary>
-    public ReplyFrame Run(string line)
+    public Reply Run(string line)
     {
         var (command, given) = Parse(line);
-        var reply = new Reply("");
+        var reply = new Reply($"{_moment} {line}");
+        Task work;
         try
         {
-            command.Handler!(given.WritingTo(reply.Outputs.Add), CancellationToken.None).GetAwaiter().GetResult();
-            return Replies.Of(reply);
+            work = command.Handler!(given.WritingTo(reply.Outputs.Add), CancellationToken.None);
         }
-        catch (CommandFailed failure) when (reply.Outputs.Count > 0 && !_acting.Contains(command))
+        catch (CommandFailed failure)
         {
-            return Replies.Failed(reply.Outputs, failure.Message);
+            work = Task.FromException(failure);
         }
+
+        reply.Await("the nodes", TimeSpan.MaxValue, () => work.IsCompleted, () => work.GetAwaiter().GetResult());
+        reply.Poll(TimeSpan.Zero);
+        if (reply.Failure is { } refusal && (reply.Outputs.Count == 0 || _acting.Contains(command)))
+        {
+            throw refusal;
+        }
+
+        if (reply.IsWaiting)
+        {
+            _reach().Waiting.Add(reply);
+        }
+
+        return reply;
     }
 
     private static Command With(Command syntax, Action<CommandContext> answer) => syntax with

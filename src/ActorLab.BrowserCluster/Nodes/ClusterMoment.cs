@@ -23,6 +23,10 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         News = cluster.Inspector.EventsAfter(before?.LastEvent ?? 0);
         LastEvent = News.Length > 0 ? News.Max(told => told.Number) : before?.LastEvent ?? 0;
         Marks = MarksAfter(before?.Marks ?? []);
+        cluster.Waiting.ForEach(reply => reply.Poll(cluster.Loop.Now));
+        Answered = [.. cluster.Waiting.Where(reply => !reply.IsWaiting)];
+        cluster.Waiting.RemoveAll(reply => !reply.IsWaiting);
+        Waiting = [.. cluster.Waiting];
         if (cluster.Nodes.FirstOrDefault(node => node.Failure is not null) is { } failed)
         {
             Ending = $"{failed.Name} cannot start with these settings: {SafeText.Shorten(failed.Failure!, 300).TrimEnd('.')}.";
@@ -59,11 +63,29 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     public string? Ending { get; init; }
 
     /// <summary>To the command that led here.</summary>
-    public ReplyFrame? Reply { get; init; }
+    public Reply? Reply { get; init; }
+
+    /// <summary>The commands that had not ended by now.</summary>
+    public Reply[] Waiting { get; }
+
+    /// <summary>The commands that had waited, and have ended since the moment before.</summary>
+    public Reply[] Answered { get; }
 
     private long LastEvent { get; }
 
     public static string NameOf(long time) => FormattableString.Invariant($"{time / 1e6:0.0} s");
+
+    /// <summary>What a command that acts has printed by this moment.</summary>
+    public ReplyFrame ReplyTo(string id)
+    {
+        if (Array.Find(Waiting, reply => reply.Id == id) is { } waiting)
+        {
+            return Ending is null ? Replies.Pending(waiting) : Replies.Failed([], Ending);
+        }
+
+        var ended = Path().SelectMany(moment => moment.Answered.Prepend(moment.Reply)).LastOrDefault(reply => reply?.Id == id);
+        return ended is null ? Replies.Failed([], "You went back to before this command.") : Replies.Of(ended);
+    }
 
     /// <summary>Ends the bands of faults that are over, and begins those of new ones.</summary>
     private FaultBand[] BandsAfter(FaultBand[] earlier, LiveCluster cluster)

@@ -9,6 +9,7 @@ namespace ActorLab.BrowserCluster;
 internal sealed record ClusterSetup(long Seed, int Nodes, int Accounts, int Rate, string? Hocon)
 {
     public const string Name = "akka";
+    public const string Replicator = "crdt";
 
     public static readonly SettingFrame[] Parameters =
     [
@@ -16,6 +17,11 @@ internal sealed record ClusterSetup(long Seed, int Nodes, int Accounts, int Rate
         new("accounts", "the sharded entities that customers use", 30, 1, 10_000, IsSwitch: false),
         new("rate", "requests a second", 4, 0, 100, IsSwitch: false),
     ];
+
+    /// <summary>What a lesson runs: the bank, or only Akka's replicator. Null outside lessons, where nobody reads the values.</summary>
+    public string? Lesson { get; init; }
+
+    public bool HasBank => Lesson != Replicator;
 
     /// <exception cref="BadInput">A number is out of range.</exception>
     public static ClusterSetup Read(JsonNode json)
@@ -27,7 +33,10 @@ internal sealed record ClusterSetup(long Seed, int Nodes, int Accounts, int Rate
                 ? (int)value
                 : throw new BadInput($"{parameter.Name} must be from {parameter.Min} to {parameter.Max:N0}.");
         });
-        return new ClusterSetup(json.Number("seed") ?? 1, values[0], values[1], values[2], json.TextOrNull("hocon"));
+        return new ClusterSetup(json.Number("seed") ?? 1, values[0], values[1], values[2], json.TextOrNull("hocon"))
+        {
+            Lesson = json.TextOrNull("lesson"),
+        };
     }
 
     public JsonObject ToJson() => new()
@@ -36,5 +45,6 @@ internal sealed record ClusterSetup(long Seed, int Nodes, int Accounts, int Rate
         ["seed"] = Seed,
         ["values"] = new JsonObject { ["nodes"] = Nodes, ["accounts"] = Accounts, ["rate"] = Rate },
         ["hocon"] = Hocon,
+        ["lesson"] = Lesson,
     };
 }

@@ -1,6 +1,5 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
-using ActorLab.Bank;
 using ActorLab.Core;
 using ActorLab.Seeded;
 
@@ -39,17 +38,20 @@ internal sealed class Customers
     /// <summary>The nodes to which a load balancer would send requests.</summary>
     public List<RunningNode> Serving { get; set; } = [];
 
-    private static async Task<long> Visit(Branch branch)
+    /// <summary>Sends a request from the console, which is judged with the others.</summary>
+    /// <returns>Null if no answer came in time.</returns>
+    public Task<long?> Ask(RunningNode node, BankRequest request, TimeSpan limit)
     {
-        await branch.CountVisit().ConfigureAwait(false);
-        return await branch.KnownVisits().ConfigureAwait(false);
+        var answer = new TaskCompletionSource<long?>();
+        Send(node, request, limit, answer.SetResult);
+        return answer.Task;
     }
 
     private void Arrive()
     {
         _loop.After(TimeSpan.FromSeconds(1.0 / _setup.Rate), _loop.Driver, Arrive);
         var node = Serving.ElementAtOrDefault((int)_dice.Below(Serving.Count));
-        var errand = Draw();
+        var request = Draw();
         if (!_hasOpened && (Serving.Count >= _setup.Nodes || _loop.Now >= OpensBy))
         {
             Open();
@@ -57,7 +59,7 @@ internal sealed class Customers
 
         if (_hasOpened)
         {
-            Send(node, errand);
+            Send(node, request);
         }
     }
 
@@ -73,25 +75,24 @@ internal sealed class Customers
         }
     }
 
-    private Errand Draw()
+    private BankRequest Draw()
     {
         var account = $"account-{_dice.Below(_setup.Accounts)}";
         var amount = 1 + _dice.Below(9);
         return _dice.Below(12) switch
         {
-            < 4 when !_watch.IsInDoubt(account) => new($"add {account} {amount}", account, amount, bank => bank.Deposit(account, amount)),
-            < 7 => new($"read {account}", account, null, bank => bank.BalanceOf(account)),
-            < 9 when !_watch.IsInDoubt(Tickets) => new($"add {Tickets} 1", Tickets, 1, bank => bank.TakeTicket()),
-            < 10 => new($"read {Tickets}", Tickets, null, bank => bank.LastTicket()),
-            10 => new("visit", null, null, Visit),
-            _ => new("display", null, null, bank => bank.DisplayedTicket()),
+            < 4 when !_watch.IsInDoubt(account) => new("deposit", account, amount),
+            < 7 => new("balance", account),
+            < 9 when !_watch.IsInDoubt(Tickets) => new("ticket"),
+            < 10 => new("last-ticket"),
+            10 => new("visit"),
+            _ => new("display"),
         };
     }
 
-    private void Send(RunningNode? node, Errand errand)
+    private void Send(RunningNode? node, BankRequest request, TimeSpan? limit = null, Action<long?>? ended = null)
     {
-        var request = new WatchedRequest(node?.Name ?? "", errand.Text) { Key = errand.Key, Adds = errand.Adds };
-        var pending = _watch.Begin(request, Reported.Now);
+        var pending = _watch.Begin(request.Watched(node?.Name ?? "", Tickets), Reported.Now);
         var hasEnded = false;
         if (node is null)
         {
@@ -99,8 +100,10 @@ internal sealed class Customers
             return;
         }
 
-        _loop.After(Patience, _loop.Driver, () => End(Outcome.Unknown, $"{node.Name} did not answer."));
-        _loop.Post(node.Process, new Action(() => errand.Ask(node.Branch!).ContinueWith(Hear, TaskScheduler.Default)));
+        var branch = limit is { } own ? node.Branch!.WithPatience(own) : node.Branch!;
+        _loop.After(limit ?? Patience, _loop.Driver, () => End(Outcome.Unknown, $"{node.Name} did not answer."));
+        _loop.Post(node.Process, new Action(() =>
+            branch.Serve(request.Name, request.Account, request.Amount).ContinueWith(Hear, TaskScheduler.Default)));
 
         void Hear(Task<long> answer)
         {
@@ -120,9 +123,8 @@ internal sealed class Customers
             {
                 hasEnded = true;
                 _watch.End(pending, Reported.Now, outcome, text, reply);
+                ended?.Invoke(reply);
             }
         }
     }
-
-    private sealed record Errand(string Text, string? Key, long? Adds, Func<Branch, Task<long>> Ask);
 }

@@ -17,7 +17,7 @@ internal sealed class LiveCluster
     private readonly NodeJudges _judges = new();
     private readonly NodeSettings _settings;
     private readonly string[] _firstNodes;
-    private readonly Customers _customers;
+    private readonly ClusterSetup _setup;
 
     /// <summary>Taken since the last look. A node's last one has the news of its end.</summary>
     private readonly List<NodeSnapshot> _snapshots = [];
@@ -30,8 +30,10 @@ internal sealed class LiveCluster
             _judges.Hear(NodeProcess.Current.Name, new AgentEvent(Reported.Now, kind, subject, text));
         CurrentProcess.Killer = () => Kill(this[NodeProcess.Current.Name]);
         Users = new AppWatch(_judges, startsEmpty: true);
-        _customers = new Customers(Loop, setup, Users);
+        Customers = new Customers(Loop, setup, Users);
         _settings = settings;
+        _setup = setup;
+        Tuning = setup.HasBank ? BankTuning.None : NodeReplica.Tuning;
         _firstNodes = [.. NodeAddresses.Ports.Keys.Take(setup.Nodes)];
         Array.ForEach(_firstNodes, Start);
     }
@@ -39,6 +41,17 @@ internal sealed class LiveCluster
     public EventLoop Loop { get; }
 
     public AppWatch Users { get; }
+
+    public Customers Customers { get; }
+
+    /// <summary>For the nodes that start from now on.</summary>
+    public BankTuning Tuning { get; set; }
+
+    /// <summary>How many rules for links have been added.</summary>
+    public int LastRule { get; set; }
+
+    /// <summary>The commands that have not ended yet.</summary>
+    public List<Playground.Reply> Waiting { get; } = [];
 
     public ClusterWatch Inspector { get; } = new() { ClockOffset = _ => 0 };
 
@@ -65,7 +78,7 @@ internal sealed class LiveCluster
         _nodes[name] = node;
         Obey(Faults);
         Loop.After(Loop.DrawUpTo(StartsWithin), node.Process, () =>
-            node.Run(_settings.For(name, _firstNodes), _judges, _firstNodes.Length).ContinueWith(_ => Kill(node), TaskScheduler.Default));
+            node.Run(_settings.For(name, _firstNodes, Tuning), _judges, _setup).ContinueWith(_ => Kill(node), TaskScheduler.Default));
     }
 
     public void Kill(RunningNode node)
@@ -80,6 +93,12 @@ internal sealed class LiveCluster
         Faults = Faults.WithoutCrashAtWrite(new NodeId(node.Name));
         node.Process.Transport?.Close();
         _judges.Ended(node.Name, Reported.Now);
+    }
+
+    public void EraseJournal()
+    {
+        _database.Erase();
+        Users.ForgetWrites();
     }
 
     public void Obey(FaultPlan faults)
@@ -108,8 +127,12 @@ internal sealed class LiveCluster
             || Faults.Cuts.Any(cut => !this[cut.From.Name].Process.IsDead && !this[cut.To.Name].Process.IsDead);
         _judges.IsDisturbed |= hasFaults || living.Count < Nodes.Count;
         Users.Look(frame.Now, [.. frame.Nodes.Where(node => node.Life != "down").Select(ViewOf)], hasFaults);
-        _customers.Serving = living.FindAll(Serves);
-        return frame;
+        Customers.Serving = living.FindAll(Serves);
+        return frame with
+        {
+            Starved = [.. living.Where(node => node.IsStarved).Select(node => node.Name)],
+            Values = _setup.Lesson is null ? null : HeldValues.Of(living, _database),
+        };
     }
 
     private static bool Serves(RunningNode node) => node is

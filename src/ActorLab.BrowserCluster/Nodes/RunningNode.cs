@@ -26,6 +26,9 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process)
     /// <summary>Null until its actors have started.</summary>
     public Branch? Branch { get; private set; }
 
+    /// <summary>Null outside lessons, and until its actors have started.</summary>
+    public NodeReplica? Replica { get; private set; }
+
     /// <summary>Why it could not start; null if it could.</summary>
     public string? Failure { get; private set; }
 
@@ -42,7 +45,7 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process)
     };
 
     /// <summary>The node's program. Its process must call this, and end when the task does.</summary>
-    public async Task Run(Config config, NodeJudges judges, int clusterSize)
+    public async Task Run(Config config, NodeJudges judges, ClusterSetup setup)
     {
         try
         {
@@ -52,8 +55,17 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process)
             EventTap.On(system, message => JudgedEvents.Tell(message, NodeAddresses.NameOf), JudgedEvents.Channels);
             JudgedEvents.TellOfShutdown(system);
             Tick();
-            judges.Hear(Name, JudgedEvents.SettingsOf(Membership, clusterSize));
-            Branch = await Branch.Open(system).ConfigureAwait(false);
+            judges.Hear(Name, JudgedEvents.SettingsOf(Membership, setup.Nodes));
+            if (setup.HasBank)
+            {
+                Branch = await Branch.Open(system).ConfigureAwait(false);
+            }
+
+            if (setup.Lesson is not null)
+            {
+                Replica = new NodeReplica(loop, process, system, setup.HasBank);
+            }
+
             await system.WhenTerminated.ConfigureAwait(false);
         }
         catch (Exception error) when (error is not OutOfMemoryException)

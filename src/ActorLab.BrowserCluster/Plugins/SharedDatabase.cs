@@ -11,6 +11,10 @@ internal sealed class SharedDatabase
 
     private readonly Dictionary<string, StoredActor> _actors = [];
 
+    public IReadOnlyDictionary<string, StoredActor> Actors => _actors;
+
+    public void Erase() => _actors.Clear();
+
     public StoredActor Of(string persistenceId)
     {
         if (!_actors.TryGetValue(persistenceId, out var actor))

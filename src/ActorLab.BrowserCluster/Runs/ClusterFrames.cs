@@ -10,12 +10,21 @@ internal static class ClusterFrames
     private const string Summary = "A small bank: its accounts are sharded, and its tickets a singleton.";
 
     public static AboutFrame About(ClusterRun run) => new(
-        Summary, $"Akka.NET {typeof(Akka.Actor.ActorSystem).Assembly.GetName().Version!.ToString(3)}", HasRoles: false, Decides: false,
+        run.Setup.HasBank ? Summary : "Akka's replicator on each node. The commands of crdt change its values.",
+        $"Akka.NET {typeof(Akka.Actor.ActorSystem).Assembly.GetName().Version!.ToString(3)}", HasRoles: false, Decides: false,
         GivesUp: null, Variants: [], Faults: null, ClusterSetup.Parameters, Descriptions.Of(run.Commands.Palettes));
 
-    public static Frame Of(ClusterRun run)
+    public static Frame Of(ClusterRun run) => Of(run, run.Now) with { Events = run.Branch[^1].Marks, Play = PlayOf(run) };
+
+    /// <summary>Any moment, as the last one of a run without branches.</summary>
+    public static Frame EndingAt(ClusterRun run, ClusterMoment last)
     {
-        var now = run.Now;
+        var saved = new SavedFrame(run.SetupJson, [TimedMove.UpTo(last, last.Time)], 0, null);
+        return Of(run, last) with { Play = new PlayFrame(last.Number, last.Number, last.Name, 0, [TitleOf(last)], saved) };
+    }
+
+    private static Frame Of(ClusterRun run, ClusterMoment now)
+    {
         var scenario = new ScenarioFrame(
             ClusterSetup.Name, new Dictionary<string, int>(), Summary, "", HasLeaders: false, [],
             Array.ConvertAll(now.Verdicts, verdict => verdict.ToFrame()))
@@ -32,8 +41,6 @@ internal static class ClusterFrames
             Bands = now.Bands,
             Scenarios = [scenario],
             Akka = now.Akka,
-            Events = run.Branch[^1].Marks,
-            Play = PlayOf(run),
         };
     }
 
@@ -46,6 +53,7 @@ internal static class ClusterFrames
         return new PlayFrame(now.Number, run.Branch.Count - 1, now.Name, run.BranchNumber, [.. run.Tips.Select(TitleOf)], saved)
         {
             Ending = now.Ending,
+            Waiting = now.Ending is null ? Array.ConvertAll(now.Waiting, reply => reply.Id) : [],
             NextDue = now.Ending is null ? ahead?.Time ?? (now.Time + ClusterRun.MomentMicros) : null,
             NextCommand = ahead is { Move: not ClusterRun.TimePasses } ? TimedMove.Parse(ahead.Move).Line : null,
         };

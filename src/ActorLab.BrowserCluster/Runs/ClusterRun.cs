@@ -66,7 +66,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
     }
 
     /// <summary>A command that only reads makes no move.</summary>
-    public ReplyFrame Obey(string line)
+    public Reply Obey(string line)
     {
         var commands = Commands;
         if (commands.OnlyReads(line))
@@ -119,7 +119,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
 
     private static BadInput TooLong() => new("A page keeps at most 75 minutes of a run, over all branches: start it again.");
 
-    private ClusterConsole CommandsAt(ClusterMoment moment) => new(moment, () => Reach(moment));
+    private ClusterConsole CommandsAt(ClusterMoment moment) => new(moment, () => Reach(moment), Setup.HasBank);
 
     private void Report(ClusterMoment moment) => _report($"The cluster is taking the steps of this run: {moment.Name} so far.");
 

@@ -54,12 +54,19 @@ internal sealed class NodeSettings
         new(_all.SelectMany(setting => SecretSpellings.PartsOf(setting.Path, setting.Value.Trim('"'), byLooksToo: false)));
 
     /// <summary>All that a node's actor system is created with. Unless the reader names others, the first nodes are the seeds.</summary>
-    public Config For(string node, IEnumerable<string> firstNodes)
+    public Config For(string node, IEnumerable<string> firstNodes, BankTuning tuning)
     {
-        var seeds = string.Join(", ", firstNodes.Select(seed => $"\"{NodeAddresses.Of(seed)}\""));
-        var own = HoconSetting.ToConfig([new HoconSetting(null, SettingRules.SeedNodes, $"[{seeds}]", 0), .. UsedBy(node)]);
-        return new FlatConfig(SettingRules.OfBrowser).WithFallback(own).WithFallback(SettingRules.OfBank);
+        List<HoconSetting> own = [SeedsOf(firstNodes), .. UsedBy(node), .. tuning.Settings];
+        if (tuning.Seeds is { } seeds)
+        {
+            own.Add(SeedsOf(seeds));
+        }
+
+        return new FlatConfig(SettingRules.OfBrowser).WithFallback(HoconSetting.ToConfig(own)).WithFallback(SettingRules.OfBank);
     }
+
+    private static HoconSetting SeedsOf(IEnumerable<string> nodes) =>
+        new(null, SettingRules.SeedNodes, $"[{string.Join(", ", nodes.Select(seed => $"\"{NodeAddresses.Of(seed)}\""))}]", 0);
 
     private string Masked(HoconSetting setting)
     {

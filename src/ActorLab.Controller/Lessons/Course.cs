@@ -3,17 +3,24 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>The lessons of a program: those of its algorithms, and those on the textbook's models.</summary>
+/// <summary>The lessons of a program: those of its algorithms, those on the textbook's models, and those on Akka.Cluster.</summary>
 internal sealed class Course(AlgorithmSet algorithms)
 {
     /// <summary>In the order of their numbers. A lesson with a mistake is missing here; <see cref="Find"/> names the mistake.</summary>
     public IReadOnlyList<LessonPlan> All => field ??=
-        [.. algorithms.Lessons.Select(TryRead).OfType<LessonPlan>().OrderBy(plan => plan.Number ?? int.MaxValue)];
+        [.. Lessons.Select(TryRead).OfType<LessonPlan>().OrderBy(plan => plan.Number ?? int.MaxValue)];
+
+    public IEnumerable<Lesson> Lessons => algorithms.Lessons.UnionBy(HasBank ? AkkaCourse.Lessons : [], lesson => lesson.Name);
+
+    /// <summary>A user's algorithm keeps its name, even if the bank has it too.</summary>
+    private bool HasBank => algorithms.All.All(algorithm => algorithm.Name != AkkaCourse.Name);
+
+    public bool RunsBank(LessonPlan plan) => plan.Run is [AkkaCourse.Name, ..] && HasBank;
 
     /// <summary>A lesson by its name, or the first one of an algorithm by any of that algorithm's names.</summary>
     /// <exception cref="BadInput">There is none, or its text has a mistake.</exception>
     public LessonPlan Find(string name) => Read(
-        algorithms.Lessons.FirstOrDefault(lesson => lesson.Name == name)
+        Lessons.FirstOrDefault(lesson => lesson.Name == name)
         ?? algorithms.All.Where(one => one.Name == name || one.Aliases.Contains(name, StringComparer.OrdinalIgnoreCase))
             .SelectMany(one => one.Lessons).FirstOrDefault()
         ?? throw new BadInput(Suggest.Unknown("lesson", name, All.Select(plan => plan.Name))));
@@ -22,7 +29,7 @@ internal sealed class Course(AlgorithmSet algorithms)
     public LessonPlan? Of(string scenario) => All.FirstOrDefault(plan => ScenarioOf(plan) == scenario);
 
     /// <summary>The name that nodes have for the scenario that a lesson begins with; null if it begins with none.</summary>
-    public string? ScenarioOf(LessonPlan plan) => plan.Run is [var name, ..] ? algorithms.ScenarioName(name) : null;
+    public string? ScenarioOf(LessonPlan plan) => plan.Run is [var name, ..] && !RunsBank(plan) ? algorithms.ScenarioName(name) : null;
 
     /// <summary>Null for the last lesson, and for one that is not part of the course.</summary>
     public LessonPlan? After(LessonPlan plan) =>
@@ -33,7 +40,7 @@ internal sealed class Course(AlgorithmSet algorithms)
         output.Table(
             ["lesson", "title", Column.Right("steps"), Column.Right("nodes")],
             All.Select(plan => new Cell[] { Cell.Strong(plan.Name), plan.Title, plan.Steps.Count, plan.NeedsNodes ? plan.Nodes : 0 }));
-        foreach (var name in algorithms.Lessons.Select(lesson => lesson.Name).Except(All.Select(plan => plan.Name)))
+        foreach (var name in Lessons.Select(lesson => lesson.Name).Except(All.Select(plan => plan.Name)))
         {
             output.Line($"The lesson {name} cannot be read: lab learn {name} says why.", Tone.Warn);
         }

@@ -9,6 +9,9 @@ internal interface ILessonHost
     /// <summary>The console commands that it knows.</summary>
     PaletteSet Palettes { get; }
 
+    /// <summary>False if its time is simulated. A slow machine then takes longer, and sees the same.</summary>
+    bool HasRealTime { get; }
+
     /// <summary>Runs a command of the console, or one of the program <c>lab</c>.</summary>
     /// <returns>Its output, and then its exit code.</returns>
     Task<IReadOnlyList<Output>> Run(string line, CancellationToken stopped);

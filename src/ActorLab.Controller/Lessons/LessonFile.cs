@@ -15,7 +15,7 @@ internal sealed partial class LessonFile
     private const int MaxValueLength = 2000;
 
     private static readonly TimeSpan MaxWithin = TimeSpan.FromMinutes(10);
-    private static readonly string[] HeadKeys = ["title", "intro", "number", "nodes", "run"];
+    private static readonly string[] HeadKeys = ["title", "intro", "number", "nodes", "run", "stage"];
     private static readonly string[] StepKeys =
         ["say", "look", "try", "predict", "right", "wrong", "but", "do", "until", "see", "not", "show", "within", "why"];
 
@@ -57,6 +57,7 @@ internal sealed partial class LessonFile
             Number = NumberOf(Single(head, "number"), 999),
             Nodes = NumberOf(Single(head, "nodes"), 9) ?? LessonPlan.UsualNodes,
             Run = Single(head, "run") is { } run ? [.. Words(run)] : [],
+            Stage = Single(head, "stage") is { } stage ? PartsIn(stage) : [],
         };
     }
 
@@ -76,7 +77,8 @@ internal sealed partial class LessonFile
             {
                 // Files that are older than these keys may continue a text with such a word.
                 var word = KeyAndValue().Match(here.Value).Groups[1].Value;
-                Require(word is "but" or "look" or "try" || !Known(word), here, "A key starts its line: remove the blanks.");
+                var isText = word is "but" or "look" or "try" or "stage" || !Known(word);
+                Require(isText, here, "A key starts its line: remove the blanks.");
                 entries[^1] = entries[^1] with { Value = $"{entries[^1].Value} {here.Value}".TrimStart() };
                 continue;
             }
@@ -148,8 +150,11 @@ internal sealed partial class LessonFile
         }
 
         RequireKnownNames(look);
-        return [.. look.Value.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
+        return PartsIn(look);
     }
+
+    private static Seq<string> PartsIn(Entry entry) =>
+        [.. entry.Value.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
 
     private Prediction? PredictionOf(List<Entry> entries)
     {

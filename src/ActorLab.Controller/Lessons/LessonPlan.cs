@@ -20,6 +20,9 @@ internal sealed record LessonPlan(string Name, string Title, string Intro, Seq<L
     /// <summary>The scenario that it begins with, as the words after <c>scenario start</c>; empty for none.</summary>
     public Seq<string> Run { get; init; }
 
+    /// <summary>The parts that Akka's stage shows at first; empty for all. Others appear once a step has highlighted them.</summary>
+    public Seq<string> Stage { get; init; }
+
     public IEnumerable<LessonCommand> Commands => Steps.SelectMany(step => step.Commands);
 
     public bool NeedsNodes => !Run.IsEmpty || Commands.Any(command => !command.IsForLab && !command.IsForModel);

@@ -9,6 +9,8 @@ internal sealed class ProcessLessonHost(ConsoleHost console) : ILessonHost
 {
     public PaletteSet Palettes => console.Palettes;
 
+    public bool HasRealTime => true;
+
     public async Task<IReadOnlyList<Output>> Run(string line, CancellationToken stopped) => LabSubcommands.IsLabCommand(line)
         ? await LabSubcommands.Run(line, stopped).ConfigureAwait(false)
         : (await console.Run(line, stopped).ConfigureAwait(false)).Outputs;

@@ -48,7 +48,11 @@ internal sealed class StepRunner(ILessonHost host, Action<Output> write, Func<Fu
     private async Task<Observation?> Observe(LessonCommand command, string line, Map<string, string> values, CancellationToken stopped)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopped);
-        limit.CancelAfter(command.Limit);
+        if (host.HasRealTime)
+        {
+            limit.CancelAfter(command.Limit);
+        }
+
         var began = Stopwatch.GetTimestamp();
         var hasExplained = false;
         Observation? seen = null;

@@ -15,7 +15,7 @@ internal static class CrdtCommands
     public static IReadOnlyList<Command> Commands(ILabNodes lab) =>
     [
         Status(lab),
-        .. CrdtOperations.All.Select(kind => Shared(lab, kind)),
+        .. new ReplicaCommands(() => lab.Count, (request, stopped) => Ask(lab, request, stopped)).All,
         Watch(lab),
     ];
 
@@ -32,39 +32,6 @@ internal static class CrdtCommands
             })),
     };
 
-    /// <summary>All that can be done with one type.</summary>
-    private static Command Shared(ILabNodes lab, OperationKind kind) => FormSyntax.Operation(CrdtScenario.Name, kind) with
-    {
-        GoesOn = "An update that has reached its replica stays, and still spreads to the others.",
-        Handler = (c, stopped) =>
-        {
-            var verb = c.Text("verb");
-            if (CrdtOperations.MistakeIn(kind.Name, verb, c.Has) is { } mistake)
-            {
-                throw new BadInput(mistake);
-            }
-
-            return verb == CrdtOperations.Show ? Read(lab, kind.Name, c, stopped) : Update(lab, kind, verb, c, stopped);
-        },
-    };
-
-    private static async Task Update(ILabNodes lab, OperationKind kind, string verb, CommandContext c, CancellationToken stopped)
-    {
-        var consistency = Checked(lab, c, "write");
-        var call = new CrdtCall(
-            verb, Given("key"), Given("by") ?? Given("element") ?? Given("value"), consistency.Text, Durations.Format(consistency.Timeout));
-        await Ask(lab, c, HttpMethod.Post, PathOf(kind.Name, c.Text("name")), call, consistency.Timeout, stopped).ConfigureAwait(false);
-
-        string? Given(string name) => OperationSyntax.Arguments(kind, c).GetValueOrDefault(name);
-    }
-
-    private static async Task Read(ILabNodes lab, string type, CommandContext c, CancellationToken stopped)
-    {
-        var consistency = Checked(lab, c, "read");
-        var path = $"{PathOf(type, c.Text("name"))}?read={consistency.Text}&timeout={Durations.Format(consistency.Timeout)}";
-        await Ask(lab, c, HttpMethod.Get, path, null, consistency.Timeout, stopped).ConfigureAwait(false);
-    }
-
     private static Command Watch(ILabNodes lab) => new("watch", "Shows what every replica holds as it changes, and how long they took to agree.")
     {
         Parameters =
@@ -77,31 +44,16 @@ internal static class CrdtCommands
         Handler = (c, stopped) => Follow(lab, c, stopped),
     };
 
-    /// <exception cref="BadInput">There is no such consistency, or there are fewer replicas.</exception>
-    private static Consistency Checked(ILabNodes lab, CommandContext c, string name)
-    {
-        try
-        {
-            return Consistency.Parse(c.TextOrNull(name), Durations.Format(c.Duration("timeout")), lab.Count);
-        }
-        catch (FormatException e)
-        {
-            throw new BadInput(e.Message);
-        }
-    }
-
     private static string PathOf(string type, string name) => $"crdt/{type}/{Uri.EscapeDataString(name)}";
 
-    /// <summary>Shows what the replica holds then.</summary>
-    private static async Task Ask(
-        ILabNodes lab, CommandContext c, HttpMethod method, string path, object? body, TimeSpan limit, CancellationToken stopped)
+    private static async Task<CrdtAnswer> Ask(ILabNodes lab, ReplicaRequest request, CancellationToken stopped)
     {
-        var answer = await lab.Ask(c.NodeOrNull("node"), method, path, body, limit + Slack, stopped).ConfigureAwait(false);
-        c.Line(CrdtOperations.TextOf(answer?["value"]));
-        if ((string?)answer?["remark"] is { } remark)
-        {
-            c.Line(remark, Tone.Warn);
-        }
+        var (node, type, name, consistency, update) = request;
+        var query = update is null ? $"?read={consistency.Text}&timeout={Durations.Format(consistency.Timeout)}" : "";
+        var method = update is null ? HttpMethod.Get : HttpMethod.Post;
+        var answer = await lab.Ask(node, method, PathOf(type, name) + query, update, consistency.Timeout + Slack, stopped)
+            .ConfigureAwait(false);
+        return new CrdtAnswer(Done: true, answer?["value"], (string?)answer?["remark"] ?? "");
     }
 
     /// <summary>Looks until it is stopped; when replicas that differed agree, says how long that took.</summary>

@@ -82,7 +82,7 @@ public sealed class CrdtStore(ActorSystem system, int start, int nodes)
         ? $"This has outgrown the {DataWeight.Max / 1_000_000} MB that are sure to fit in a message: a restarted node may not get it. Remove some of it."
         : "";
 
-    private string IdOf(string type, string name) => $"crdt/{start}/{type}/{SharedType.NameOf(name)}";
+    internal string IdOf(string type, string name) => $"crdt/{start}/{type}/{SharedType.NameOf(name)}";
 
     /// <summary>Who did not do it, and why; a sentence.</summary>
     private string Missed(Consistency consistency, string what)

@@ -62,8 +62,10 @@ internal static class LearnCommand
     private static async Task<int> Learn(LessonPlan plan, bool plays)
     {
         using var signals = new StopSignals();
-        await using var lab = await TemporaryLab.Assemble(AlgorithmIndex.Catalogue, LessonSetUp.OptionsFor(plan), _ => { })
-            .ConfigureAwait(false);
+        var fitting = AlgorithmIndex.Course.RunsBank(plan)
+            ? await BankLessonSetUp.OptionsFor(plan, signals.Token).ConfigureAwait(false)
+            : LessonSetUp.OptionsFor(plan);
+        await using var lab = await TemporaryLab.Assemble(AlgorithmIndex.Catalogue, fitting, _ => { }).ConfigureAwait(false);
         var page = new TemporaryPage(lab);
         lab.Page = page;
         var link = await page.Serve().ConfigureAwait(false);
@@ -83,6 +85,8 @@ internal static class LearnCommand
             {
                 write(new Output.Progress($"starting {Counted.Of(plan.Nodes, "node")}"));
                 await lab.StartNodes(signals.Token).ConfigureAwait(false);
+                await page.Lab.BeginWatching(signals.Token).ConfigureAwait(false);
+                lab.Parts.Folder.Update(run => run with { State = LabState.Ready });
                 output.Line($"The live page shows the nodes, and this lesson too: {link}", Tone.Dim);
             }
 

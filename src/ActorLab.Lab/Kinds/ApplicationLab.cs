@@ -11,6 +11,9 @@ internal sealed class ApplicationLab : AkkaLab
     private readonly LiveApp _users;
     private bool _hasTriedSetUp;
 
+    /// <summary>False in the lab of <c>lab learn</c>, which starts its nodes itself.</summary>
+    private bool _isLaunched;
+
     public ApplicationLab(LabParts parts, AppNodes app)
         : this(parts, app, new LiveApp(app, parts.Supervisor, parts.Survey, parts.Nodes, parts.Faults))
     {
@@ -30,9 +33,14 @@ internal sealed class ApplicationLab : AkkaLab
 
     public override IEnumerable<string> SuggestedCommands => [StatusCommand, .. Suggestions.Faults(Parts.Options, Parts.HasResolver)];
 
+    public override string? LessonHint =>
+        _app.Application.IsBuiltIn ? $"lab learn {AkkaCourse.Lessons[0].Name} begins a course on this bank." : null;
+
     protected override FaultHosts FaultHost => FaultHosts.ApplicationProcesses;
 
     private NodeAdder Adder => new(_app, Parts.Supervisor, Parts.Setup, Parts.Folder, Parts.Faults, Starter);
+
+    private BankProcesses Bank => new(_app, _users, Parts.Supervisor, Parts.Survey, Starter, Parts.Folder, Parts.Options.Shape);
 
     public override IReadOnlyList<Palette> Palettes() =>
     [
@@ -43,15 +51,28 @@ internal sealed class ApplicationLab : AkkaLab
         new LogPalette(Parts.Logs).Palette,
         new AppLivePalette(_users, SetUp, Live).Palette,
         .. ActorSystemPalettes(),
+        .. _app.Application.IsBuiltIn ? [new BankPalette(Bank).Palette] : Array.Empty<Palette>(),
     ];
+
+    public override LessonSession? LessonsOver(IReadOnlyList<Palette> palettes) => _app.Application.IsBuiltIn
+        ? new LessonSession(
+            new BankLessonSetUp(Bank, _app.Application.Request, isNew: !_isLaunched),
+            new ProcessLessonHost(new ConsoleHost(new PaletteSet(palettes), () => Parts.Supervisor.Names, LogFailure)))
+        : null;
+
+    public override async Task BeginWatching(CancellationToken stopped)
+    {
+        await _users.Look(stopped).ConfigureAwait(false);
+        _ = _users.KeepLooking(stopped);
+    }
 
     public override async Task<TimeSpan> Launch(LaunchRequest launch, CancellationToken stopped)
     {
+        _isLaunched = true;
         await launch.OpenConsole().ConfigureAwait(false);
         _app.WentOutside = launch.Warn; // also if the launch fails
         var took = await StartCluster(launch, meanwhile: null, stopped).ConfigureAwait(false);
-        await _users.Look(stopped).ConfigureAwait(false);
-        _ = _users.KeepLooking(stopped);
+        await BeginWatching(stopped).ConfigureAwait(false);
         if (_app.Application.IsBuiltIn)
         {
             await StartLoad(launch.View, stopped).ConfigureAwait(false);

@@ -72,6 +72,9 @@ internal abstract class RunningLab : IAsyncDisposable
     /// <returns>How long the nodes took.</returns>
     public abstract Task<TimeSpan> Launch(LaunchRequest launch, CancellationToken stopped);
 
+    /// <summary>Starts what judges the running nodes even while no page is open.</summary>
+    public virtual Task BeginWatching(CancellationToken stopped) => Task.CompletedTask;
+
     /// <summary>How long a node's process has run; null if that is not known.</summary>
     public abstract double? UptimeSeconds(NodeInfo node, NodeStatus? status);
 

@@ -7,7 +7,7 @@ internal sealed class TemporaryPage(TemporaryLab temporary) : ILivePage
 {
     private ConsolePort? _console;
 
-    private RunningLab Lab { get; } = RunningLab.Over(temporary.Parts);
+    public RunningLab Lab { get; } = RunningLab.Over(temporary.Parts);
 
     /// <summary>Null until the page is served.</summary>
     public ConsolePort? Port => _console;

@@ -15,11 +15,12 @@ internal static class LessonNames
             throw new BadInput($"The lesson {plan.Name}, run: {Suggest.Unknown("scenario", scenario, AlgorithmIndex.FormNames)}");
         }
 
+        var nodes = plan.Nodes + plan.Commands.Count(command => command.Line == "node add");
         foreach (var command in plan.Commands)
         {
             try
             {
-                RequireKnown(command, palettes, plan.Nodes);
+                RequireKnown(command, palettes, nodes);
             }
             catch (BadInput e)
             {

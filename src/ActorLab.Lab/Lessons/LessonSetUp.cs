@@ -17,18 +17,29 @@ internal sealed class LessonSetUp(
         Settings = IsSharded(plan) ? new Dictionary<string, string> { [ShardingSetup.Setting] = "on" } : [],
     };
 
-    public void RequireKnown(LessonPlan plan, PaletteSet palettes) => LessonNames.RequireKnown(plan, palettes);
+    public static string? Refusal(LessonPlan plan, string? why) =>
+        why is null ? null : $"The lesson {plan.Name} {why}. lab learn starts a lab that fits.";
+
+    /// <summary>This lab lacks the bank's commands, and <see cref="WhyNot"/> has the better sentence for that.</summary>
+    public void RequireKnown(LessonPlan plan, PaletteSet palettes)
+    {
+        if (!AlgorithmIndex.Course.RunsBank(plan))
+        {
+            LessonNames.RequireKnown(plan, palettes);
+        }
+    }
 
     public string? WhyNot(LessonPlan plan, bool hasNodes)
     {
         var nodes = hasNodes ? shape.Nodes : 0;
         var why = !plan.NeedsNodes ? null
+            : AlgorithmIndex.Course.RunsBank(plan) ? "needs the bank of lab up --run akka, and this lab runs algorithms"
             : nodes != plan.Nodes ? $"is written for {Counted.Of(plan.Nodes, "node")}, and this lab has {nodes}"
             : shape.Store == "memory" ? "needs nodes with disks, and this lab's store is memory"
             : IsSharded(plan) && !hasResolver ? "needs cluster sharding, and this lab started without it"
             : !IsSharded(plan) && hasResolver ? "does not expect this lab's split-brain resolver, which ends nodes that are cut off"
             : null;
-        return why is null ? null : $"The lesson {plan.Name} {why}. lab learn starts a lab that fits.";
+        return Refusal(plan, why);
     }
 
     public LessonStep? StepFor(LessonPlan plan)

@@ -34,11 +34,13 @@ internal sealed class AppFrame(Supervisor supervisor, Func<string, NodeWatch> wa
             news.Line(warning, Tone.Warn);
         }
 
+        string[] starved = [.. supervisor.Nodes.Where(node => node.StarvedSince is not null).Select(node => node.Name)];
         return frame with
         {
             Nodes = [.. frame.Nodes.UnionBy(_added.Select(node => node.Frame), node => node.Name)],
             Scenarios = [Scenario() with { Parts = AppParts.Of(frame.Akka as AkkaFrame) }],
             Bands = [.. frame.Bands, .. Starvations()],
+            Akka = frame.Akka is AkkaFrame akka ? akka with { Starved = starved } : null,
             IsApplication = true,
         };
     }

@@ -15,8 +15,11 @@ internal static class Replies
             return Failed([], "The run ended before the answer came.");
         }
 
-        return Of([new Output.Progress($"Waiting for {waiting.Awaited}. Time passes only while you play or step.")]) with { Id = id };
+        return Pending(waiting);
     }
+
+    public static ReplyFrame Pending(Reply reply) =>
+        Of([new Output.Progress($"Waiting for {reply.Awaited}. Time passes only while you play or step.")]) with { Id = reply.Id };
 
     public static ReplyFrame Of(Reply ended) => ended.Failure switch
     {

@@ -8,6 +8,8 @@ internal abstract class BrowserLessonHost(Action<string> report) : ILessonHost, 
 
     public abstract Reel Reel { get; }
 
+    public bool HasRealTime => false;
+
     protected Action<string> Report => report;
 
     public abstract bool Introduce(LessonStep step);

@@ -26,16 +26,17 @@ internal sealed partial class SimulatedCommands
         ]),
         new("partition", PartitionSyntax.Summary,
         [
-            .. PartitionSyntax.Fixed($"n1|{string.Join(",", _ids.Skip(1))}").Select(OnCuts),
-            OnCuts(PartitionSyntax.Random(() => 1)), // a link to the run must cut the same links
-            Acts(PartitionSyntax.Heal, Heal),
+            .. LinkFaults.Shapes($"n1|{string.Join(",", _ids.Skip(1))}")
+                .Select(shape => Acts(shape.Command, (nodes, c) => new Links(nodes, _ids).Cut(c, shape))),
+            Acts(PartitionSyntax.Heal, (nodes, c) => new Links(nodes, _ids).Heal(c)),
             Reads(PartitionSyntax.Show, (nodes, c) => PartitionSyntax.ShowCuts(c, _ids, nodes.Run.Cuts)),
         ]),
         new("link", "Rules for messages.",
         [
-            .. LinkSyntax.All.Select(syntax => Acts(syntax.Command, (nodes, c) => AddRule(nodes, c, syntax))),
+            .. LinkSyntax.All.Select(syntax =>
+                Acts(syntax.Command, (nodes, c) => new Links(nodes, _ids).AddRule(c, syntax, rule => RequirePossible(nodes, rule)))),
             Reads(LinkSyntax.Show, (nodes, c) => c.Table(LinkSyntax.Columns, nodes.Run.Rules.Select(LinkSyntax.RowOf))),
-            Acts(LinkSyntax.Clear with { Example = "link clear" }, ClearRules),
+            Acts(LinkSyntax.Clear with { Example = "link clear" }, (nodes, c) => new Links(nodes, _ids).ClearRules(c)),
         ]),
         ClockPalette(),
         new("live", "The verdict.", [Reports(FaultSyntax.Verdict with { Example = $"live verdict {Form.Name}" }, ShowVerdict)]),
@@ -75,28 +76,8 @@ internal sealed partial class SimulatedCommands
         }
     });
 
-    private Command OnCuts(PartitionSyntax shape) => Acts(shape.Command, (nodes, c) =>
+    private void RequirePossible(SimulatedNodes nodes, LinkRule rule)
     {
-        var (what, cuts) = shape.Read(c, _ids);
-        SetCuts(nodes, c, what, c.Flag("add") ? nodes.Run.Cuts.Union(cuts) : cuts);
-    });
-
-    private void Heal(SimulatedNodes nodes, CommandContext c)
-    {
-        var links = c.TextOrNull("links");
-        SetCuts(nodes, c, $"heal {links}", links is null ? [] : nodes.Run.Cuts.Except(LinkText.Links(links, _ids)));
-    }
-
-    private void SetCuts(SimulatedNodes nodes, CommandContext c, string what, Set<Link> cuts)
-    {
-        nodes.Run.Strike(cuts.IsEmpty ? new FaultAction.Heal() : new FaultAction.Cut(cuts));
-        c.Say(PartitionSyntax.Changed(what, cuts.Count, _ids.Count * (_ids.Count - 1), isConfirmed: true));
-    }
-
-    private void AddRule(SimulatedNodes nodes, CommandContext c, LinkSyntax syntax)
-    {
-        // The seed is not random, so that a link to the run affects the same messages.
-        var rule = syntax.Read(c, defaultSeed: nodes.LastRule + 1);
         RequireOwnScenario(rule.Scenario);
         if (rule is LinkRule.Reorder && nodes.Scenario.Network.FifoPerLink)
         {
@@ -107,23 +88,6 @@ internal sealed partial class SimulatedCommands
         {
             throw new BadInput(Suggest.Unknown("message type", message, known));
         }
-
-        if (nodes.Run.Rules.Count >= LinkRule.MostRules)
-        {
-            throw new CommandFailed(LinkSyntax.TooMany);
-        }
-
-        rule = rule with { Id = $"l{++nodes.LastRule}", Scenario = null };
-        nodes.Run.Strike(new FaultAction.SetLinks(nodes.Run.Rules.Add(rule)));
-        c.Line(LinkSyntax.Added(rule));
-    }
-
-    private static void ClearRules(SimulatedNodes nodes, CommandContext c)
-    {
-        var before = nodes.Run.Rules;
-        var id = LinkSyntax.IdToClear(c, before);
-        nodes.Run.Strike(new FaultAction.SetLinks([.. before.Where(rule => id is not null && rule.Id != id)]));
-        c.Say(Cell.Good(LinkSyntax.Cleared([.. before.Select(rule => rule.Id)], id, nodes.Run.Rules.Count)));
     }
 
     private static BadInput NeedsOrder(Scenario scenario) =>
@@ -147,5 +111,18 @@ internal sealed partial class SimulatedCommands
 
         Action<Envelope> act = command switch { "deliver" => run.DeliverNow, "drop" => run.Lose, "hold" => run.Hold, _ => run.Repeat };
         act(envelope);
+    }
+
+    private sealed class Links(SimulatedNodes nodes, Set<NodeId> ids) : LinkFaults(ids)
+    {
+        protected override Set<Link> Cuts
+        {
+            get => nodes.Run.Cuts;
+            set => nodes.Run.Strike(value.IsEmpty ? new FaultAction.Heal() : new FaultAction.Cut(value));
+        }
+
+        protected override Seq<LinkRule> Rules { get => nodes.Run.Rules; set => nodes.Run.Strike(new FaultAction.SetLinks(value)); }
+
+        protected override int LastRule { get => nodes.LastRule; set => nodes.LastRule = value; }
     }
 }

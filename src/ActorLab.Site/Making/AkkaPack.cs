@@ -18,7 +18,7 @@ internal static class AkkaPack
     [
         .. Untrimmed, "ActorLab.Agent", "ActorLab.Applications", "ActorLab.Cluster", "ActorLab.Controller", "ActorLab.Seeded",
         "Akka.Discovery", "Google.Protobuf", "Newtonsoft.Json", "Microsoft.Extensions.ObjectPool", "BouncyCastle.Cryptography",
-        "System.Configuration.ConfigurationManager",
+        "System.Configuration.ConfigurationManager", "ActorLab.Exhibits",
     ];
 
     public static List<SiteFile> WithHooks(List<SiteFile> files)

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ActorLab.BrowserCluster;
 using ActorLab.Cluster;
 using ActorLab.Console;
 
@@ -10,7 +11,8 @@ internal static class LessonShelf
     /// <returns>The list for the gallery, in the course's order.</returns>
     public static JsonArray Add(Inputs inputs, StaticSite site, Course course, JsonNode holders) => course.All.ToJson(plan =>
     {
-        site.Add($"lessons/{plan.Name}.json", () => FileOf(inputs, SourceOf(course, plan), holders).ToJsonString());
+        site.Add($"lessons/{plan.Name}.json", () =>
+            (ClusterLessonHost.Takes(plan) ? AkkaFileOf(course, plan) : FileOf(inputs, SourceOf(course, plan), holders)).ToJsonString());
         return new JsonObject { ["name"] = plan.Name, ["title"] = plan.Title, ["steps"] = plan.Steps.Count };
     });
 
@@ -35,6 +37,14 @@ internal static class LessonShelf
         }
     }
 
+    /// <summary>Akka's engine runs only in a browser, so the first picture has to wait for it.</summary>
+    private static JsonObject AkkaFileOf(Course course, LessonPlan plan) => new()
+    {
+        ["source"] = SourceOf(course, plan),
+        ["packs"] = new JsonArray("akka"),
+        ["first"] = LessonJson.Of(LessonState.Begin(plan, null) with { Shots = new ShotRange(0, 0) }, course.After(plan)?.Name),
+    };
+
     private static JsonObject SourceOf(Course course, LessonPlan plan)
     {
         var owner = ClassicList.All.FirstOrDefault(algorithm => algorithm.Lessons.Any(lesson => lesson.Name == plan.Name));
@@ -42,7 +52,7 @@ internal static class LessonShelf
         return new JsonObject
         {
             ["name"] = plan.Name,
-            ["text"] = (owner?.Lessons ?? Models.ModelList.Lessons).First(lesson => lesson.Name == plan.Name).Text(),
+            ["text"] = course.Lessons.First(lesson => lesson.Name == plan.Name).Text(),
             ["owner"] = owner?.Families.FirstOrDefault()?.Name,
             ["setup"] = form is null ? null : SetupOf(form.Test.Family ?? owner!.Families[0], form, plan).ToJson(),
             ["next"] = course.After(plan)?.Name,

@@ -15,7 +15,7 @@ function arcOf(from, to, width) {
 export class Heartbeats {
   #arcs = draw("g");
   #dots = draw("g");
-  element = draw("g", {}, this.#arcs, this.#dots);
+  element = draw("g", { "data-with": "phi" }, this.#arcs, this.#dots);
   /** @type {Map<string, number>} By observer and peer, when the last one came, in milliseconds. */
   #heardAt = new Map();
 

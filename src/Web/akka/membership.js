@@ -1,5 +1,6 @@
 // The upper half of a node's card: the members as it sees them, its failure detector, its gossip and its resolver.
 import { make } from "../base/dom.js";
+import { piece } from "./parts.js";
 import { phiOf, seconds, toneOf } from "./words.js";
 
 /** @typedef {import("../run/frames.js").NodeSnapshot} Snapshot */
@@ -33,14 +34,14 @@ function memberRow({ uid, gossip, heartbeats, settings }, member) {
   const remark = [!isReachable && `unreachable for ${observers.join(", ")}`, silence && isReachable && `no heartbeat for ${silence}`]
     .filter(Boolean).join("; ");
   const classes = `member ${isReachable ? "" : "unreachable"} ${status === "Up" ? "up" : ""}`;
-  return make("div", { class: classes, title: remark },
+  return make("div", { "class": classes, "title": remark, "data-part": `member ${node}` },
     make("b", {}, node), make("span", { class: `status ${toneOf(status)}` }, status),
-    make("span", { class: "seen" }, gossip.seenBy.includes(node) ? "✓" : "–"),
+    piece("seen", "seen", gossip.seenBy.includes(node) ? "✓" : "–"),
     beat
-      ? [meter(THRESHOLD_AT * beat.phi / settings.threshold, `phi ${beat.phi >= settings.threshold ? "bad" : "warn"}`),
-        make("span", { class: "number" }, phiOf(beat))]
-      : make("span", { class: "unwatched dim" }, member.uid === uid ? "itself" : ""),
-    remark && make("span", { class: `remark ${isReachable ? "warn" : "bad"}` }, remark));
+      ? piece("phi", "beat", meter(THRESHOLD_AT * beat.phi / settings.threshold, `phi ${beat.phi >= settings.threshold ? "bad" : "warn"}`),
+        make("span", { class: "number" }, phiOf(beat)))
+      : make("span", { "class": "unwatched dim", "data-with": "phi" }, member.uid === uid ? "itself" : ""),
+    remark && make("span", { "class": `remark ${isReachable ? "warn" : "bad"}`, "data-with": isReachable && "phi" }, remark));
 }
 
 /** @param {Snapshot} view */
@@ -49,14 +50,15 @@ function gossipLine({ gossip: { hasConverged, blockers, version } }) {
   const lost = blockers.filter(blocker => blocker.isUnreachable);
   const names = (lost.length > 0 ? lost : blockers).map(blocker => blocker.node).join(", ");
   const waiting = lost.length > 0 ? make("b", { class: "bad" }, `○ gossip is blocked by ${names}`) : `○ gossip waits for ${names}`;
-  return make("p", { class: hasConverged ? "good" : "warn", title: `Version ${version}` }, hasConverged ? "● gossip has converged" : waiting);
+  return make("p", { "class": hasConverged ? "good" : "warn", "title": `Version ${version}`, "data-part": "gossip" },
+    hasConverged ? "● gossip has converged" : waiting);
 }
 
 /** @param {Snapshot} view Only the resolver of each side's leader acts. */
 function resolverBox({ resolver }) {
   if (!resolver?.isResponsible || resolver.decidesInMillis === undefined) return undefined;
   const { strategy, decidesInMillis, stableAfterMillis, wouldDecide, downsAllInMillis = Infinity } = resolver;
-  return make("div", { class: "resolver" },
+  return make("div", { "class": "resolver", "data-part": "resolver" },
     make("p", {}, `${strategy} decides in `, make("b", {}, seconds(decidesInMillis))), meter(decidesInMillis / stableAfterMillis, "warn"),
     wouldDecide && make("p", {}, "as it stands, ", make("b", {}, DECISIONS[wouldDecide] ?? wouldDecide)),
     downsAllInMillis < decidesInMillis && make("b", {}, `but it is unstable, and downs all in ${seconds(downsAllInMillis)}`));
@@ -79,14 +81,15 @@ export const membershipIn = ({ uid, gossip, joining, settings, refused, resolver
 export function membershipOf(view) {
   const { gossip, joining, settings, refused } = view;
   const quarantined = refused.filter(peer => peer.quarantinedUid !== undefined).map(({ peer }) => peer);
-  if (gossip.members.length === 0) return joining && joiningLines(joining);
+  if (gossip.members.length === 0) return joining && make("div", { "data-part": "joining" }, joiningLines(joining));
   return [
-    make("div", { class: "members" },
+    make("div", { "class": "members", "data-part": "members" },
       make("div", { class: "member heading dim" }, make("span", {}, "its view"),
-        make("span", { title: "Whether that member is known to have seen the newest gossip" }, "seen"),
-        make("span", { title: "How suspicious the silence since its last heartbeat is" }, `phi, limit ${settings.threshold}`)),
+        make("span", { "data-with": "seen", "title": "Whether that member is known to have seen the newest gossip" }, "seen"),
+        make("span", { "data-with": "phi", "title": "How suspicious the silence since its last heartbeat is" },
+          `phi, limit ${settings.threshold}`)),
       gossip.members.map(member => memberRow(view, member))),
     gossipLine(view), resolverBox(view),
-    quarantined.length > 0 && make("p", { class: "dim" }, `has quarantined a process of ${quarantined.join(", ")}`),
+    quarantined.length > 0 && piece("quarantine", "dim", `has quarantined a process of ${quarantined.join(", ")}`),
   ];
 }

@@ -1,7 +1,8 @@
 // One node of an Akka cluster. All on its card is what that node believes. A click on its name raises the event "member".
-import { button, make, say, update } from "../base/dom.js";
+import { button, make, update } from "../base/dom.js";
 import { counted, shorten } from "../base/words.js";
 import { membershipIn, membershipOf } from "./membership.js";
+import { heldValue, piece } from "./parts.js";
 import { RegionBox, singletonsOf } from "./residents.js";
 import { selfIn, toneOf } from "./words.js";
 
@@ -17,22 +18,24 @@ function standingOf({ life, view }) {
 
 /** @param {import("../run/frames.js").NodeSnapshot} view */
 const actorsOf = ({ restarts, deadLetters, mailboxes: [fullest] }) => [
-  restarts && counted(restarts, "restart"), deadLetters && counted(deadLetters, "dead letter"),
-  fullest?.queued > 1 && `${fullest.queued} wait for ${shorten(fullest.path.replace(/.*\//, ""), 24)}`,
-].filter(Boolean).join(" · ");
+  restarts > 0 && piece("restarts", "", counted(restarts, "restart")),
+  deadLetters > 0 && piece("dead-letters", "", counted(deadLetters, "dead letter")),
+  fullest?.queued > 1 && piece("backlog", "", `${fullest.queued} wait for ${shorten(fullest.path.replace(/.*\//, ""), 24)}`),
+];
 
 export class NodeCard {
   #head = button("", () => {}, { class: "name" });
   #membership = make("div", { class: "part membership" });
   #singletons = make("div", { class: "part singletons" });
   #regions = make("div", { class: "part" });
+  #values = make("div", { class: "part" });
   #actors = make("p", { class: "dim actors" });
   /** @type {Map<string, RegionBox>} */
   #boxes = new Map();
 
   /** @param {string} name */
   constructor(name) {
-    const residents = make("div", { class: "residents" }, this.#singletons, this.#regions, this.#actors);
+    const residents = make("div", { class: "residents" }, this.#singletons, this.#regions, this.#values, this.#actors);
     this.element = make("div", { "data-node": name }, this.#head, this.#membership, residents);
     this.element.addEventListener("click", ({ target }) => {
       if (/** @type {Element} */ (target).closest(".shard")) return;
@@ -43,20 +46,23 @@ export class NodeCard {
   /**
    * @param {AkkaNode} node
    * @param {import("../run/frames.js").CoordinatorView[]} coordinators
+   * @param {import("../run/frames.js").HeldValue[]} values
    * @param {import("./residents.js").Followed} [followed]
    */
-  show(node, coordinators, followed) {
+  show(node, coordinators, values, followed) {
     const { name, life, isStale, view } = node;
     const { text, tone } = standingOf(node);
     const badges = [view?.gossip.leader === name && "leader", view?.gossip.oldest === name && "oldest"].filter(Boolean);
     const member = selfIn(view) && view;
     const regions = member?.regions ?? [];
     this.element.className = `node ${life} ${isStale ? "stale" : ""}`;
-    update(this.#head, [text, badges], () => [make("b", {}, name), " ", make("span", { class: tone }, text), " ",
-      badges.map(badge => make("span", { class: `badge ${badge}` }, badge))]);
+    update(this.#head, [text, badges], () => [make("b", {}, name), " ",
+      life === "running" ? piece("status", tone, text) : make("span", { class: tone }, text), " ",
+      badges.map(badge => piece(`${badge}`, `badge ${badge}`, badge))]);
     update(this.#membership, view && membershipIn(view), () => view && membershipOf(view));
     update(this.#singletons, [member?.singletons, member?.proxies], () => member && singletonsOf(member));
-    say(this.#actors, view && actorsOf(view));
+    update(this.#values, values, () => values.map(heldValue));
+    update(this.#actors, [view?.restarts, view?.deadLetters, view?.mailboxes[0]], () => view && actorsOf(view));
     this.#boxes = new Map(regions.map(region => {
       const key = `${region.name} ${region.isProxy}`;
       const box = this.#boxes.get(key) ?? new RegionBox();

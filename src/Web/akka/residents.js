@@ -2,6 +2,7 @@
 import { button, make, say, update } from "../base/dom.js";
 import { counted, number, shorten } from "../base/words.js";
 import { meter } from "./membership.js";
+import { singletonPart } from "./parts.js";
 import { seconds, singletonName } from "./words.js";
 
 /** @typedef {import("../run/frames.js").NodeSnapshot} Snapshot */
@@ -14,7 +15,7 @@ const IDLE_STATES = ["Start", "Younger", "End"];
 /** @type {(manager: import("../run/frames.js").ManagerView, margin: number) => HTMLElement} */
 function singletonChip({ path, state, runs, waitsFor, startsInMillis }, margin) {
   const wait = startsInMillis === undefined ? waitsFor && `waits for ${waitsFor}` : `starts within ${seconds(startsInMillis)}`;
-  return make("div", { "class": `singleton ${runs ? "runs" : ""}`, "data-resident": runs && path },
+  return make("div", { "class": `singleton ${runs ? "runs" : ""}`, "data-resident": runs && path, "data-part": singletonPart(path) },
     make("b", {}, `${runs ? "★" : "☆"} ${singletonName(path)}`),
     (state !== "Oldest" || !runs) && ` ${[state, wait].filter(Boolean).join(": ")}`,
     startsInMillis !== undefined && meter(startsInMillis / margin, "warn"));
@@ -25,7 +26,7 @@ export function singletonsOf({ singletons, proxies, settings }) {
   return [
     singletons.filter(({ runs, state }) => runs || !IDLE_STATES.includes(state))
       .map(manager => singletonChip(manager, settings.removalMarginMillis)),
-    proxies.map(({ singleton, target, buffered = 0 }) => make("p", { class: buffered ? "warn" : "dim routine" },
+    proxies.map(({ singleton, target, buffered = 0 }) => make("p", { "class": buffered ? "warn" : "dim routine", "data-part": "proxy" },
       `proxy of ${singletonName(singleton)} `, target ? `→ ${target}` : `buffers ${number(buffered)}`)),
   ];
 }
@@ -35,7 +36,7 @@ export class RegionBox {
   #title = make("p", { class: "dim" });
   #trouble = make("p", { class: "warn" });
   #shelf = make("div", { class: "shards" });
-  element = make("div", { class: "region" }, this.#title, this.#shelf, this.#trouble);
+  element = make("div", { "class": "region", "data-part": "shards" }, this.#title, this.#shelf, this.#trouble);
   /** @type {Map<string, HTMLElement>} */
   #tiles = new Map();
   /** @type {import("../run/frames.js").RegionView | undefined} */

@@ -4,12 +4,15 @@ import { counted } from "../base/words.js";
 import { addKnife } from "../stage/knife.js";
 import { Heartbeats } from "./heartbeats.js";
 import { NodeCard } from "./node-card.js";
+import { heldValue, showOnly, singletonPart } from "./parts.js";
 import { seconds, singletonName } from "./words.js";
 
 /** @typedef {import("../run/frames.js").AkkaFrame} AkkaFrame */
 
 /** In pixels: what a card needs to list its members as a table. */
 const ROOMY_CARD = 270;
+/** The same in a lesson, which shows fewer parts. */
+const LESSON_CARD = 150;
 const MOVE_MS = 900;
 
 /** @type {(singleton: import("../run/frames.js").SingletonFrame, now: number) => unknown} */
@@ -54,18 +57,24 @@ export class AkkaStage extends HTMLElement {
 
   redraw() {
     if (!this.#shown) return;
-    const { akka: { nodes, singletons, now }, sides } = this.#shown;
+    const { akka: { nodes, singletons, now, parts, values = [] }, sides } = this.#shown;
     const coordinators = nodes.flatMap(node => node.view?.coordinators ?? []);
     const width = this.offsetWidth;
+    /** @param {string} [node] */
+    const valuesOn = node => values.filter(value => value.node === node);
     this.#cards = new Map(nodes.map(({ name }) => [name, this.#cards.get(name) ?? new NodeCard(name)]));
-    for (const node of nodes) this.#cards.get(node.name)?.show(node, coordinators, this.followed);
-    this.#cast.classList.toggle("crowded", this.isCompact || nodes.length * ROOMY_CARD > width);
+    for (const node of nodes) this.#cards.get(node.name)?.show(node, coordinators, valuesOn(node.name), this.followed);
+    this.#cast.classList.toggle("crowded", this.isCompact || nodes.length * (parts ? LESSON_CARD : ROOMY_CARD) > width);
     update(this.#cast, [sides, nodes.length], () => sides.map((names, place) => {
       const side = make("div", { "class": "side", "data-nodes": names.join() }, names.map(name => this.#cards.get(name)?.element));
       side.style.setProperty("--nodes", String(names.length));
       return [place > 0 && make("div", { class: "divide" }, make("span", {}, "partition")), side];
     }));
-    update(this.#notes, [singletons, now], () => singletons.map(singleton => singletonNote(singleton, now)));
+    update(this.#notes, [singletons, now, valuesOn()], () => [
+      singletons.map(singleton => make("div", { "data-with": singletonPart(singleton.path) }, singletonNote(singleton, now))),
+      valuesOn().map(heldValue),
+    ]);
+    showOnly(this, parts);
     this.#heartbeats.show(nodes, width ? this.#places() : [], width);
     this.#showMoves();
   }

@@ -11,7 +11,7 @@ import { elementsOf, textOf } from "./output.js";
 const MAX_ACTORS = 300;
 
 /** @type {(frame: import("./frames.js").Frame, node: string) => boolean} Only the frames of an application tell. */
-export const isStarved = ({ bands }, node) => bands.some(band => band.to === undefined && band.text === `${node} starved`);
+export const isStarved = ({ akka }, node) => akka?.starved?.includes(node) ?? false;
 
 /** @type {(headings: string[], rows: unknown[][]) => HTMLElement} */
 const tableOf = (headings, rows) => make("div", { class: "wide", tabindex: 0 }, make("table", {},

@@ -1,0 +1,18 @@
+namespace ActorLab.Applications;
+
+/// <summary>What a customer asks of the bank, by the name under which a branch serves it.</summary>
+internal sealed record BankRequest(string Name, string Account = "", long Amount = 1)
+{
+    /// <param name="node">Where it is sent.</param>
+    /// <param name="tickets">The key under which the steady load counts tickets.</param>
+    public WatchedRequest Watched(string node, string tickets)
+    {
+        var key = Account == "" ? tickets : Account;
+        return Name switch
+        {
+            "deposit" or "ticket" => new(node, $"add {key} {Amount}") { Key = key, Adds = Amount },
+            "balance" or "last-ticket" => new(node, $"read {key}") { Key = key },
+            _ => new(node, Name),
+        };
+    }
+}

@@ -1,0 +1,40 @@
+using ActorLab.Applications;
+using ActorLab.Console;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>Carries out the commands of <c>bank</c> on the page's nodes.</summary>
+internal sealed class BrowserBank(Func<LiveCluster> reach) : IBankHost
+{
+    public IEnumerable<string> Nodes => reach().Nodes.Select(node => node.Name);
+
+    public string Asked(string? node) => reach().Asked(node).Name;
+
+    public Task<long?> Ask(string node, BankRequest request, TimeSpan limit, CancellationToken stopped)
+    {
+        var cluster = reach();
+        return cluster[node].Branch is null
+            ? throw new CommandFailed($"The branch on {node} is not open yet.")
+            : cluster.Customers.Ask(cluster[node], request, limit);
+    }
+
+    public void Configure(BankTuning tuning) => reach().Tuning = tuning;
+
+    public Task Restart(CommandContext c, bool erasesJournal, CancellationToken stopped)
+    {
+        var cluster = reach();
+        foreach (var node in cluster.Nodes.ToList())
+        {
+            cluster.Kill(node);
+            cluster.Start(node.Name);
+        }
+
+        if (erasesJournal)
+        {
+            cluster.EraseJournal();
+        }
+
+        c.Line("all nodes are starting");
+        return Task.CompletedTask;
+    }
+}
