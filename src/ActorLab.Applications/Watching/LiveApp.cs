@@ -83,7 +83,7 @@ internal sealed class LiveApp
     }
 
     /// <summary>Sends an operation from the console. It is judged with the load, whose reads may see its effect.</summary>
-    public Task<CallEnd> Operate(WatchedRequest request, OperationOrder order, CancellationToken stopped)
+    public Task<HistoryOperation> Operate(WatchedRequest request, OperationOrder order, CancellationToken stopped)
     {
         PendingRequest pending;
         lock (_gate)
@@ -104,7 +104,7 @@ internal sealed class LiveApp
         }
     }
 
-    private async Task<CallEnd> Send(Call call, PendingRequest pending, CancellationToken stopped)
+    private async Task<HistoryOperation> Send(Call call, PendingRequest pending, CancellationToken stopped)
     {
         var ended = await _clients.Send(call, stopped).ConfigureAwait(false);
         var answer = ended.Outcome != Outcome.Ok ? ended.Reason : ended.Reply switch

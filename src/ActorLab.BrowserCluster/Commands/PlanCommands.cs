@@ -10,7 +10,7 @@ namespace ActorLab.BrowserCluster;
 internal static class PlanCommands
 {
     public static ActingCommand[] OnCuts =>
-        [.. LinkFaults.Shapes("n1|n2,n3").Select(Cutting), new(PartitionSyntax.Heal, (cluster, c) => new Links(cluster).Heal(c))];
+        [.. LinkCommands.Shapes("n1|n2,n3").Select(Cutting), new(PartitionSyntax.Heal, (cluster, c) => new Links(cluster).Heal(c))];
 
     public static ActingCommand[] OnRules =>
         [Adding(LinkSyntax.Drop), Adding(LinkSyntax.Delay), new(LinkSyntax.Clear, (cluster, c) => new Links(cluster).ClearRules(c))];
@@ -35,7 +35,7 @@ internal static class PlanCommands
     private static ActingCommand Adding(LinkSyntax syntax) =>
         new(syntax.Command, (cluster, c) => new Links(cluster).AddRule(c, syntax, AppFaults.Require));
 
-    private sealed class Links(LiveCluster cluster) : LinkFaults(cluster.Ids)
+    private sealed class Links(LiveCluster cluster) : LinkCommands(cluster.Ids)
     {
         protected override Set<Link> Cuts { get => cluster.Faults.Cuts; set => cluster.Obey(cluster.Faults with { Cuts = value }); }
 

@@ -78,7 +78,7 @@ internal sealed class ClusterLessonHost : BrowserLessonHost
 
     protected override void Pass(TimeSpan time)
     {
-        for (_owed += (long)time.TotalMicroseconds; _owed > 0; _owed -= ClusterRun.MomentMicros)
+        for (_owed += (long)time.TotalMicroseconds; _owed > 0; _owed -= ClusterMoment.Micros)
         {
             Advance();
         }

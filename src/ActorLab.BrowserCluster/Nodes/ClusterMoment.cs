@@ -8,6 +8,9 @@ namespace ActorLab.BrowserCluster;
 /// <summary>All that was seen at one time. Looking back reads these, and runs nothing.</summary>
 internal sealed class ClusterMoment : Moment<ClusterMoment>
 {
+    /// <summary>The time between two moments.</summary>
+    public const long Micros = 500_000;
+
     public ClusterMoment(ClusterMoment? before, string move, LiveCluster cluster)
         : base(before, move)
     {

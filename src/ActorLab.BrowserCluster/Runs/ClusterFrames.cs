@@ -54,7 +54,7 @@ internal static class ClusterFrames
         {
             Ending = now.Ending,
             Waiting = now.Ending is null ? Array.ConvertAll(now.Waiting, reply => reply.Id) : [],
-            NextDue = now.Ending is null ? ahead?.Time ?? (now.Time + ClusterRun.MomentMicros) : null,
+            NextDue = now.Ending is null ? ahead?.Time ?? (now.Time + ClusterMoment.Micros) : null,
             NextCommand = ahead is { Move: not ClusterRun.TimePasses } ? TimedMove.Parse(ahead.Move).Line : null,
         };
     }

@@ -11,7 +11,6 @@ namespace ActorLab.BrowserCluster;
 /// </summary>
 internal sealed class ClusterRun : Branches<ClusterMoment>
 {
-    public const long MomentMicros = 500_000;
     public const string TimePasses = "";
 
     /// <summary>Over all branches. It is 75 minutes.</summary>
@@ -82,7 +81,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
     public void Restore(string move)
     {
         var (time, line) = TimedMove.Parse(move);
-        if (time > MaxKept * MomentMicros)
+        if (time > MaxKept * ClusterMoment.Micros)
         {
             throw TooLong();
         }
@@ -166,7 +165,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
         _reached = null;
         try
         {
-            var next = TimeSpan.FromMicroseconds(((from.Time / MomentMicros) + 1) * MomentMicros);
+            var next = TimeSpan.FromMicroseconds(((from.Time / ClusterMoment.Micros) + 1) * ClusterMoment.Micros);
             return Interpreter.Reenter(() =>
             {
                 _cluster.Loop.RunUntil(next);

@@ -54,10 +54,10 @@ internal sealed class NodeSettings
         new(_all.SelectMany(setting => SecretSpellings.PartsOf(setting.Path, setting.Value.Trim('"'), byLooksToo: false)));
 
     /// <summary>All that a node's actor system is created with. Unless the reader names others, the first nodes are the seeds.</summary>
-    public Config For(string node, IEnumerable<string> firstNodes, BankTuning tuning)
+    public Config For(string node, IEnumerable<string> firstNodes, BankTuning? tuning = null)
     {
-        List<HoconSetting> own = [SeedsOf(firstNodes), .. UsedBy(node), .. tuning.Settings];
-        if (tuning.Seeds is { } seeds)
+        List<HoconSetting> own = [SeedsOf(firstNodes), .. UsedBy(node), .. tuning?.Settings ?? []];
+        if (tuning?.Seeds is { } seeds)
         {
             own.Add(SeedsOf(seeds));
         }

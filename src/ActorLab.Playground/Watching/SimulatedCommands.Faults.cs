@@ -26,7 +26,7 @@ internal sealed partial class SimulatedCommands
         ]),
         new("partition", PartitionSyntax.Summary,
         [
-            .. LinkFaults.Shapes($"n1|{string.Join(",", _ids.Skip(1))}")
+            .. LinkCommands.Shapes($"n1|{string.Join(",", _ids.Skip(1))}")
                 .Select(shape => Acts(shape.Command, (nodes, c) => new Links(nodes, _ids).Cut(c, shape))),
             Acts(PartitionSyntax.Heal, (nodes, c) => new Links(nodes, _ids).Heal(c)),
             Reads(PartitionSyntax.Show, (nodes, c) => PartitionSyntax.ShowCuts(c, _ids, nodes.Run.Cuts)),
@@ -113,7 +113,7 @@ internal sealed partial class SimulatedCommands
         act(envelope);
     }
 
-    private sealed class Links(SimulatedNodes nodes, Set<NodeId> ids) : LinkFaults(ids)
+    private sealed class Links(SimulatedNodes nodes, Set<NodeId> ids) : LinkCommands(ids)
     {
         protected override Set<Link> Cuts
         {

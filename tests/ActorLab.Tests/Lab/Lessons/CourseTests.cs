@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using ActorLab.Lab;
-using ActorLab.Models;
 using ActorLab.Tests.Architecture;
 
 namespace ActorLab.Tests.Lab;
@@ -12,7 +11,7 @@ public sealed partial class CourseTests
     public void Every_file_is_a_lesson_that_asks_four_questions_or_more_and_checks_each_step()
     {
         var files = Directory.EnumerateFiles(Path.Combine(Repository.Root, "src"), "*.lesson", SearchOption.AllDirectories);
-        var names = Classics.All.SelectMany(algorithm => algorithm.Lessons).Concat(ModelList.Lessons).Select(lesson => lesson.Name);
+        var names = AlgorithmIndex.Course.Lessons.Select(lesson => lesson.Name);
         Assert.Equal(files.Select(Path.GetFileNameWithoutExtension).Order(), names.Order());
         Assert.All(names.Select(AlgorithmIndex.Course.Find), plan =>
         {

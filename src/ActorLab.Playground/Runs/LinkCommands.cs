@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>Carries out <c>partition</c> and <c>link</c> in a browser. Seeds are fixed, so that a link to a run repeats it.</summary>
-internal abstract class LinkFaults(Set<NodeId> ids)
+internal abstract class LinkCommands(Set<NodeId> ids)
 {
     protected abstract Set<Link> Cuts { get; set; }
 

@@ -16,7 +16,7 @@ internal sealed class NodeReplica
     private const int MaxValues = 8;
     private const int MaxText = 60;
 
-    private static readonly TimeSpan Moment = TimeSpan.FromMicroseconds(ClusterRun.MomentMicros);
+    private static readonly TimeSpan Moment = TimeSpan.FromMicroseconds(ClusterMoment.Micros);
 
     private readonly EventLoop _loop;
     private readonly NodeProcess _process;
