@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ActorLab.BrowserCluster;
 using ActorLab.Lab;
 using ActorLab.Playground;
 
@@ -13,7 +14,8 @@ public sealed class LearningTests
 
     private readonly Page _page = new();
 
-    public static TheoryData<string> Names => [.. Course.All.Select(plan => plan.Name)];
+    /// <summary>Akka's engine runs only in a browser, so <c>AkkaLessonSpecs</c> has its lessons.</summary>
+    public static TheoryData<string> Names => [.. Course.All.Where(plan => !ClusterLessonHost.Takes(plan)).Select(plan => plan.Name)];
 
     [Theory]
     [MemberData(nameof(Names))]

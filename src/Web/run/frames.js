@@ -63,7 +63,7 @@
  * @typedef {{id: number, parent: number, depth: number, isHead: boolean}} TreePlace
  * @typedef {{from: string, number?: number}} SenderFrame
  * @typedef {{now: number, nodes: AkkaNode[], singletons: SingletonFrame[], explanation: AkkaSentence[], events: AkkaEvent[],
- *   log: AkkaLogLine[], entities: EntityStep[]}} AkkaFrame
+ *   log: AkkaLogLine[], entities: EntityStep[], starved?: string[], values?: HeldValue[], parts?: string[]}} AkkaFrame
  * @typedef {{forLink?: string, used: HoconSetting[], ignored: IgnoredSetting[]}} SettingsReport
  * @typedef {{traceHash: string, requests: RequestTotals, events: AkkaEvent[]}} RunReport
  * @typedef {{name: string, life: string, isStale: boolean, view?: NodeSnapshot}} AkkaNode
@@ -77,6 +77,7 @@
  *   label: string, text: string, number: number, at: number, seenBy: string[], log?: AkkaLogLine}} AkkaEvent
  * @typedef {{at: number, node: string, level: string, text: string}} AkkaLogLine
  * @typedef {{at: number, node: string, region: string, shard: string, entity: string, kind: string, lastEvent?: number}} EntityStep
+ * @typedef {{node?: string, part: string, name: string, text: string, detail?: string}} HeldValue
  * @typedef {{node?: string, path: string, value: string, line: number, key: string}} HoconSetting
  * @typedef {{key: string, line: number, kind: "overridden" | "unknown" | "foreign", reason: string}} IgnoredSetting
  * @typedef {{answered: number, lost: number, outageSeconds: number, summary?: string}} RequestTotals
