@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Akka.Actor;
 using Akka.DistributedData;
 
@@ -16,6 +17,8 @@ public sealed class CrdtReplicator(ExtendedActorSystem system) : IExtension
     /// <summary>Nobody, which answers nothing, while the scenario does not run.</summary>
     public IActorRef Running => Volatile.Read(ref _replicator) ?? system.DeadLetters;
 
+    // Akka creates the provider by reflection, which the playground's trimmer does not see.
+    [DynamicDependency(DynamicallyAccessedMemberTypes.PublicParameterlessConstructor, typeof(Provider))]
     public static CrdtReplicator Of(ActorSystem system) => system.WithExtension<CrdtReplicator, Provider>();
 
     /// <summary>It gossips from now on. A replicator that runs is left alone.</summary>
