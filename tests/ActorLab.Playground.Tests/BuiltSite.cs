@@ -14,6 +14,8 @@ internal static class BuiltSite
     private static readonly StaticSite Site =
         SiteMaker.Make(new Inputs(Path.Combine(Repository.Root, "src", "ActorLab.Site", Output)), isPublished: false);
 
+    public static byte[] Read(string path) => Site.Read(path);
+
     public static JsonNode Json(string path) => JsonNode.Parse(Site.Read(path))!;
 
     /// <summary>The scenarios that the front page's topics open in the simulator.</summary>

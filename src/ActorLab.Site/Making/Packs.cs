@@ -91,14 +91,14 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 
     private byte[] Smallest(string name, List<SiteFile> files) => name switch
     {
-        "lean" => Trimmed(files, Untrimmed),
+        "lean" => Trimmed(files, Untrimmed, keepsLessons: false),
         "akka" => Trimmed(AkkaPack.WithHooks(files), AkkaPack.Untrimmed),
         "runtime" => Compress(files, CompressionLevel.SmallestSize),
         _ => Compress(files, CompressionLevel.Optimal),
     };
 
-    private byte[] Trimmed(List<SiteFile> files, string[] roots) =>
-        Compress([.. Trimmer.Trim(inputs, files, roots).Select(MetadataColumns.Transpose)], CompressionLevel.SmallestSize);
+    private byte[] Trimmed(List<SiteFile> files, string[] roots, bool keepsLessons = true) =>
+        Compress([.. Trimmer.Trim(inputs, files, roots, keepsLessons).Select(MetadataColumns.Transpose)], CompressionLevel.SmallestSize);
 
     private static byte[] Compress(List<SiteFile> files, CompressionLevel level)
     {

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Xml.Linq;
 
 namespace ActorLab.Playground;
@@ -32,6 +33,10 @@ internal static class SiteMaker
         var gallery = new Gallery(inputs, site, algorithms, isPublished).Add();
         Openings.Add(inputs, site, gallery);
         gallery["lessons"] = LessonShelf.Add(inputs, site, new Course(algorithms), gallery["holders"]!);
+        gallery["paths"] = PathsOf(inputs, gallery.List("lessons"));
+        gallery["featured"] = JsonNode.Parse(File.ReadAllText(inputs.InRepository("src/ActorLab.Site/Making/featured-puzzles.json")));
+        new Readings(inputs.InRepository(".")).Add(site, gallery);
+        ProtocolTable.Add(inputs, site);
         gallery["packs"] = packs;
         site.Add("gallery.json", () => gallery.ToJsonString()); // A cached page of an earlier release asks for this one.
         site.Add("gallery.pack", () => Openings.Packed(gallery.ToJsonString()));
@@ -52,6 +57,22 @@ internal static class SiteMaker
         site.Add("diagram.html", () => DiagramHtml.Blank());
         site.Add("play/worker.js", () => bundler.Script("play/worker.js"));
         site.Add("play/sandbox.html", () => read("play/sandbox.html"));
+        foreach (var (path, chunk) in bundler.Chunks("play/main.js"))
+        {
+            site.Add(path, () => chunk);
+        }
+    }
+
+    /// <summary>The course leaves out a lesson that cannot be read, and so does a path.</summary>
+    private static JsonArray PathsOf(Inputs inputs, JsonArray lessons)
+    {
+        var paths = JsonNode.Parse(File.ReadAllText(inputs.InRepository("src/ActorLab.Site/Making/paths.json")))!.AsArray();
+        foreach (var path in paths)
+        {
+            path!["lessons"] = path["lessons"].Texts("lessons").Intersect(lessons.Select(lesson => lesson!.Text("name"))).ToJson();
+        }
+
+        return paths;
     }
 
     /// <summary>The copyright and licence of each package that the site has files of, and then the texts of those licences.</summary>

@@ -24,7 +24,7 @@ internal static class Trimmer
     ];
 
     /// <summary>Returns all members of the roots, and of the other assemblies only what the roots can reach.</summary>
-    public static List<SiteFile> Trim(Inputs inputs, List<SiteFile> assemblies, IEnumerable<string> roots)
+    public static List<SiteFile> Trim(Inputs inputs, List<SiteFile> assemblies, IEnumerable<string> roots, bool keepsLessons)
     {
         var folder = Directory.CreateTempSubdirectory("actorlab-trim-");
         try
@@ -32,6 +32,11 @@ internal static class Trimmer
             var given = folder.CreateSubdirectory("given").FullName;
             var trimmed = folder.CreateSubdirectory("trimmed").FullName;
             assemblies.ForEach(file => File.WriteAllBytes(Path.Combine(given, file.Name), file.Bytes));
+            if (!keepsLessons)
+            {
+                LeanEngine.RemoveLessons(given);
+            }
+
             foreach (var name in roots.Concat(Tools))
             {
                 CompilerMetadata.RemoveFrom(Path.Combine(given, $"{name}.dll"));

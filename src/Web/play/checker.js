@@ -87,6 +87,7 @@ export class RunChecker extends HTMLElement {
 
   /** @param {string[]} moves From the moment that is shown. They become a branch. */
   async playWay(moves) {
+    this.dispatchEvent(new CustomEvent("solution"));
     if (await this.#backend.tryTo({ do: "add", moves }, SECONDS_TO_ADD)) this.#backend.playback.play(true);
   }
 

@@ -156,7 +156,8 @@ export class EngineBackend extends Backend {
 
   async diagram() {
     this.pause();
-    return (await this.ask({ do: "draw" }, SECONDS_TO_DRAW)).text;
+    const { text } = await this.ask({ do: "draw" }, SECONDS_TO_DRAW);
+    return this.puzzle ? text.replace(this.puzzle.name, "Puzzle") : text; // Its title would name the missing rule.
   }
 
   async diagramPage() {

@@ -1,17 +1,15 @@
 // The front page: all that can be played, by topic. It needs no engine.
-import { make, say } from "../base/dom.js";
+import { make, put, say, update } from "../base/dom.js";
 import { exampleOf } from "./example.js";
 import { filePicker } from "./files.js";
 import { pictureOf } from "./gallery-pictures.js";
+import { continuationOf, pathCard, placeIn } from "./paths.js";
+import { readProgress } from "./progress.js";
 import { AKKA, index } from "./site.js";
+import { akkaTopic, chapterOf, featuredOf, puzzlesOf, unlistedTopics } from "./topics.js";
 
 /** @typedef {import("./types.js").Topic} Topic */
-
-/** @type {Topic} */
-const AKKA_TOPIC = {
-  name: AKKA, title: "Akka.Cluster", opens: AKKA, idea: "The real Akka.NET runs in this tab. Split it, and watch it decide.",
-  aliases: ["gossip", "failure detector", "phi", "split brain resolver", "singleton", "sharding", "hocon"],
-};
+/** @typedef {import("./progress.js").Progress} Progress */
 
 /** @param {string} text Its case, accents and punctuation do not matter to a search. */
 const wordsOf = text => text.normalize("NFD").toLowerCase().replace(/[\p{M}'’]/gu, "").split(/[^\p{L}\p{N}]+/u).filter(Boolean);
@@ -22,30 +20,28 @@ const wordsOf = text => text.normalize("NFD").toLowerCase().replace(/[\p{M}'’]
  */
 const entry = (keywords, ...children) => make("li", { "data-words": ` ${wordsOf(keywords.join(" ")).join(" ")}` }, children);
 
-/** @param {import("./types.js").Algorithm} algorithm */
-const puzzlesOf = ({ puzzles }) => puzzles.length > 0 && make("details", {},
-  make("summary", {}, `${puzzles.length} puzzle${puzzles.length === 1 ? "" : "s"}`),
-  make("p", {}, "Each is a version with one rule left out."),
-  make("ol", {}, puzzles.map(({ name, goal }) =>
-    make("li", {}, make("a", { href: `#puzzle/${name}` }, name.split(":")[1].replaceAll("-", " ")), " ", goal))));
+/** @type {(topic: Topic, progress: Progress) => string} */
+function puzzlesLabel(topic, { puzzles }) {
+  const featured = featuredOf(topic);
+  const solved = featured.filter(name => puzzles.includes(name)).length;
+  return solved > 0 ? `Puzzles: ${solved} of ${featured.length}` : "Puzzles";
+}
 
-/** @param {Topic} topic */
-function cardOf({ name, title, opens, idea, lessons = [], aliases }) {
+/** @type {(topic: Topic, progress: Progress) => HTMLElement} */
+function cardOf(topic, progress) {
+  const { name, title, opens, idea, lessons = [], aliases } = topic;
+  const unfinished = lessons.find(lesson => !progress.lessons[lesson]?.isFinished);
+  /** @type {(label: string, href: unknown) => unknown} */
+  const way = (label, href) => href && make("a", { href, "aria-label": `${label}: ${title}` }, label);
   const algorithm = index.algorithms.find(known => known.scenarios[0] === opens);
   const { paper, summary, scenarios } = algorithm ?? {};
   return entry([name, title, opens, idea, lessons, aliases, algorithm?.aliases, paper, summary, scenarios],
     make("a", { href: `#${opens}`, class: "topic", title: paper }, pictureOf(name), make("h3", {}, title), make("p", {}, idea)),
     make("div", { class: "ways" },
-      lessons.length > 0 && make("a", { "href": `#lesson/${lessons[0]}`, "aria-label": `Lesson: ${title}` }, "Lesson"),
-      algorithm && [make("a", { "href": `#steer/${opens}`, "aria-label": `Be the network: ${title}` }, "Be the network"),
-        puzzlesOf(algorithm)]));
-}
-
-/** @returns {Topic[]} For the algorithms that no topic opens. */
-function unlistedTopics() {
-  const listed = index.chapters.flatMap(chapter => chapter.topics).map(topic => topic.opens);
-  return index.algorithms.map(({ name, title, summary, scenarios }) => ({ name, title, idea: summary, opens: scenarios[0] }))
-    .filter(topic => !listed.includes(topic.opens));
+      way(unfinished ? "Tour" : "✓ Tour", lessons.length > 0 && `#lesson/${unfinished ?? lessons[0]}`),
+      way("Be the network", algorithm && `#steer/${opens}`),
+      way(puzzlesLabel(topic, progress), puzzlesOf(topic).length > 0 && `#puzzles/${name}`),
+      way("Read", chapterOf(lessons[0]))));
 }
 
 /**
@@ -57,8 +53,9 @@ const rowOf = (href, { name, summary }) => entry([href, name, summary], make("a"
 /** @param {boolean} isLock */
 const modelRows = isLock => index.models.filter(model => model.isLock === isLock).map(model => rowOf(`#${model.name}`, model));
 
-const lessonRows = () => index.lessons.map(({ name, title, steps }, place) =>
-  rowOf(`#lesson/${name}`, { name: `${place + 1}. ${title}`, summary: `${steps} steps` }));
+/** @param {Progress} progress */
+const lessonRows = progress => index.lessons.map(({ name, title, steps }, place) =>
+  rowOf(`#lesson/${name}`, { name: `${place + 1}. ${title}`, summary: placeIn(name, progress) ?? `${steps} steps` }));
 
 /**
  * @param {"topics" | "entries"} kind
@@ -107,36 +104,57 @@ function finder(shelves, shortcuts) {
     target.querySelector("h2")?.focus();
   };
   return make("div", { class: "finder", role: "search" }, input,
-    Object.entries(shortcuts).map(([label, target]) => make("button", { type: "button", click: () => jumpTo(target) }, label)), status);
+    Object.entries(shortcuts).map(([label, target]) => make("button", { type: "button", click: () => jumpTo(target) }, label)),
+    make("a", { href: "#puzzles" }, "Puzzles"), make("a", { href: "#compare" }, "Compare the protocols of agreement"), status);
 }
 
-const welcome = () => make("div", { class: "welcome" },
+/** @param {HTMLElement} beginnings */
+const welcome = beginnings => make("div", { class: "welcome" },
   make("div", {},
     make("p", { class: "lead" }, "Watch a distributed algorithm in slow motion. Then break it."),
     make("p", { class: "pitch" }, "Follow each message, crash a node, split the network, and go back in time. ",
       "The C# that runs here in your browser also runs on an Akka.NET cluster."),
-    make("p", { class: "begin" }, make("a", { href: "#raft" }, "Start with Raft"), make("a", { href: `#${AKKA}` }, "Split an Akka cluster"),
-      make("a", { href: `#lesson/${index.lessons[0].name}` }, "Try a lesson"))),
+    beginnings),
   exampleOf("paxos"));
 
-export function gallery() {
-  const lessons = shelf("entries", "Lessons", lessonRows(), "The course, in its order: predict, run, and read why.");
+/** @param {Progress} progress */
+function catalogue(progress) {
+  /** @param {Topic[]} topics */
+  const cardsOf = topics => topics.map(topic => cardOf(topic, progress));
+  const lessons = shelf("entries", "Lessons", lessonRows(progress), "The course, in its order: predict, run, and read why.");
   const locks = shelf("entries", "Locks over shared variables", modelRows(true), "You choose which process takes the next step.");
   const own = shelf("entries", "Write your own", [
     rowOf("#own", { name: "your algorithm", summary: "Start from a lock server in one file." }),
     ...index.exercises.map(exercise => rowOf(`#exercise/${exercise.name}`, exercise)),
   ], "The page compiles it, and keeps your work.");
   const shelves = [
-    ...index.chapters.map(({ title, topics }) => shelf("topics", title, topics.map(cardOf))),
-    shelf("topics", "Akka.NET itself", [cardOf(AKKA_TOPIC)]),
-    shelf("topics", "Other algorithms", unlistedTopics().map(cardOf)),
+    ...index.chapters.map(({ title, topics }) => shelf("topics", title, cardsOf(topics))),
+    shelf("topics", "Akka.NET itself", cardsOf([akkaTopic()])),
+    shelf("topics", "Other algorithms", cardsOf(unlistedTopics())),
     lessons, locks, shelf("entries", "Textbook models", modelRows(false), "The examples of other model checkers."), own,
   ];
   return [
-    welcome(),
+    make("div", { class: "paths" }, index.paths.map(path => pathCard(path, progress))),
     finder(shelves, { "Lessons": lessons, "Models": locks, "Write your own": own }),
     make("div", { class: "shelves" }, shelves),
-    make("p", {}, filePicker()),
-    make("p", {}, make("a", { href: "THIRD-PARTY.txt" }, "Licences of the libraries in this site")),
   ];
 }
+
+export class Gallery extends HTMLElement {
+  #beginnings = make("p", { class: "begin" });
+  #catalogue = make("div");
+
+  /** Draws the page, with the reader's progress as it is now. */
+  show() {
+    const progress = readProgress();
+    if (!this.hasChildNodes()) {
+      this.className = "gallery";
+      put(this, welcome(this.#beginnings), this.#catalogue, make("p", {}, filePicker()),
+        make("p", {}, make("a", { href: "THIRD-PARTY.txt" }, "Licences of the libraries in this site")));
+    }
+    put(this.#beginnings, continuationOf(progress), make("a", { href: "#raft" }, "Watch Raft"), make("a", { href: `#${AKKA}` }, "Split an Akka cluster"));
+    update(this.#catalogue, progress, () => catalogue(progress));
+  }
+}
+
+customElements.define("front-page", Gallery);

@@ -7,10 +7,15 @@ export class RunHistory {
   #current = "";
   #backends;
 
-  /** @param {import("./engine-backend.js").EngineBackend[]} backends At most one has an open run. */
-  constructor(...backends) {
-    this.#backends = backends;
+  /** @param {import("./engine-backend.js").EngineBackend} backend */
+  constructor(backend) {
+    this.#backends = new Set([backend]);
     addEventListener("pagehide", () => this.#keep());
+  }
+
+  /** @param {import("./engine-backend.js").EngineBackend} backend Of all that are watched, at most one has an open run. */
+  watch(backend) {
+    this.#backends.add(backend);
   }
 
   /** @returns {import("./types.js").Link | undefined} What the entry that has just been entered showed before. */
@@ -26,7 +31,7 @@ export class RunHistory {
   }
 
   #keep() {
-    const { saved, puzzle } = this.#backends.find(backend => backend.saved) ?? {};
+    const { saved, puzzle } = [...this.#backends].find(backend => backend.saved) ?? {};
     try {
       if (saved) sessionStorage.setItem(this.#current, JSON.stringify({ saved, puzzle: puzzle?.name }));
     } catch (error) {

@@ -8,6 +8,7 @@ import { Stopped } from "./engine.js";
 import { LessonEvidence } from "./lesson-evidence.js";
 import { LessonRun } from "./lesson-run.js";
 import { addressOf } from "./links.js";
+import { waysOnFrom } from "./onward.js";
 import { keepProgress, readProgress } from "./progress.js";
 import { index, loadJson } from "./site.js";
 
@@ -163,10 +164,9 @@ class Tour {
 
   /** @param {Lesson} lesson */
   #ending({ summary, next }) {
-    const following = index.lessons.find(known => known.name === next);
     return [
       make("h3", {}, "The end"), make("p", {}, summary),
-      following && make("p", {}, "Next: ", make("a", { href: `#lesson/${next}` }, following.title)),
+      waysOnFrom(this.name, next),
       make("p", {}, "To take this lesson on your own machine: ", make("code", {}, `lab learn ${this.name}`)),
     ];
   }

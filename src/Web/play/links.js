@@ -2,6 +2,7 @@
 // Links are stored data. A new form gets a new number, and this one is read for ever.
 import { linkOfQuestion } from "./akka-questions.js";
 import { AKKA, algorithmOf, firstRunOf, index, loadJson, parse, puzzleOf } from "./site.js";
+import { disguiseOf } from "./topics.js";
 
 /** @typedef {import("./types.js").Link} Link */
 
@@ -105,7 +106,9 @@ export async function readLink(fragment) {
   if (first === "own") return { folder: { kind: "own", name: "own" } };
   if (first === "exercise") return { folder: { kind: "exercise", name: slugOf(second) } };
   if (first === "figure") return await figureOf(slugOf(second));
-  const name = scenarioNamed(second || typed);
+  if (first === "code" && second) return { ...await readLink(second), showsCode: true };
+  const named = scenarioNamed(second || typed);
+  const name = algorithmOf(named)?.puzzles.find(known => disguiseOf(known.name) === named)?.name ?? named;
   const puzzle = await puzzleOf(name);
   const model = index.models.find(one => one.name === name);
   if (first === "puzzle" && puzzle) return { saved: { setup: puzzle.steered ?? puzzle.watched }, puzzle: name };

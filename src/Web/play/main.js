@@ -1,21 +1,25 @@
-// The playground's page. It opens what the address names: the front page, a lesson or a run.
-import { make, put } from "../base/dom.js";
+// The playground's page. It opens what the address names: the front page, a lesson, a run or a page to read.
+// What a first run does not need is loaded on demand.
+import { fill, make, put } from "../base/dom.js";
 import { headerOf, listenToKeys } from "../run/page.js";
-import { AkkaPlayer } from "./akka-player.js";
 import { LessonDetour } from "./detour.js";
 import { listenForFiles, readRun } from "./files.js";
-import { gallery } from "./gallery.js";
+import { Gallery } from "./gallery.js";
 import { RunHistory } from "./history.js";
-import { openLesson } from "./lesson.js";
 import { readLink } from "./links.js";
 import { RunPlayer } from "./player.js";
 import { AKKA, loadIndex } from "./site.js";
+import { TopicTabs } from "./tabs.js";
+import { hashOf, puzzleTitle, testsForRun } from "./topics.js";
 
 const TITLE = "ActorLab playground";
-const LESSON = "#lesson/";
 
-/** @param {string} text */
-const hashOf = text => [...text].reduce((hash, letter) => (Math.imul(hash, 31) + letter.charCodeAt(0)) | 0, 0).toString(36);
+/** By the first part of their addresses. */
+const PAGES = new Map([
+  ["read", () => import("./reader.js")],
+  ["puzzles", () => import("./puzzle-list.js")],
+  ["compare", () => import("./compare.js")],
+]);
 
 function closeDialogs() {
   for (const dialog of document.querySelectorAll("dialog")) dialog.close();
@@ -23,11 +27,14 @@ function closeDialogs() {
 
 class Playground {
   #player = new RunPlayer();
-  #akka = new AkkaPlayer(this.#player.notice);
-  #front = make("div", { class: "gallery" });
+  /** @type {import("./akka-player.js").AkkaPlayer | undefined} */
+  #akka;
+  #tabs = new TopicTabs();
+  #front = new Gallery();
+  #page = make("div", { "class": "document", "data-empty": "Loading…" });
   #lesson = make("div", { class: "classroom stack" });
   #detour = new LessonDetour(this.#player.backend);
-  #history = new RunHistory(this.#player.backend, this.#akka.backend);
+  #history = new RunHistory(this.#player.backend);
   #isEmbedded = new URLSearchParams(location.search).has("embed");
   #leaving = new AbortController();
 
@@ -35,15 +42,17 @@ class Playground {
     const { bar, notice, backend } = this.#player;
     this.#show(undefined);
     document.body.classList.toggle("embedded", this.#isEmbedded);
-    document.body.append(headerOf("#", bar), notice, this.#detour, make("main", {}, this.#front, this.#lesson, this.#player));
+    document.body.append(headerOf("#", this.#tabs, bar), notice, this.#detour, make("main", {}, this.#front, this.#page, this.#lesson, this.#player));
     try {
       await loadIndex();
     } catch (error) {
       return notice.tell(error);
     }
     backend.frames.add(({ about }) => {
-      if (about) document.title = `${backend.saved?.setup.name} · ${TITLE}`;
+      if (about) document.title = `${backend.puzzle ? puzzleTitle(backend.puzzle.name) : backend.saved?.setup.name} · ${TITLE}`;
     });
+    // A page is built only after the browser has tried to restore its place, so the place is kept when a link is followed.
+    this.#page.addEventListener("click", () => history.replaceState({ ...history.state, scrollY }, ""));
     listenToKeys();
     listenForFiles(file => this.#openFile(file));
     addEventListener("hashchange", () => this.#visit());
@@ -52,36 +61,43 @@ class Playground {
 
   /** @param {HTMLElement | undefined} screen */
   #show(screen) {
-    for (const part of [this.#front, this.#lesson, this.#player, this.#akka]) part.hidden = part !== screen;
-    const [player, other] = screen === this.#akka ? [this.#akka, this.#player] : [this.#player, this.#akka];
-    other.replaceWith(player);
-    other.bar.replaceWith(player.bar);
+    for (const part of [this.#front, this.#page, this.#lesson, this.#player, this.#akka]) part?.toggleAttribute("hidden", part !== screen);
+    const [player, other] = this.#akka && screen === this.#akka ? [this.#akka, this.#player] : [this.#player, this.#akka];
+    put(this.#page);
+    this.#tabs.hidden = true;
+    other?.replaceWith(player);
+    other?.bar.replaceWith(player.bar);
     player.bar.hidden = player.hidden;
     if (screen === this.#front || screen === this.#player) this.#player.warmUp();
     if (screen !== this.#front) return;
     document.title = TITLE;
-    if (!screen.hasChildNodes()) put(screen, gallery());
+    this.#front.show();
   }
 
   /** @param {import("./types.js").Link} [dropped] A file's run, which has no address. */
   async #visit(dropped) {
     const { hash } = location;
+    const [kind, ...parts] = hash.slice(1).toLowerCase().split("/");
     const kept = this.#history.enter();
     this.#leaving.abort();
     this.#leaving = new AbortController();
     const left = this.#leaving.signal;
     closeDialogs();
     this.#player.reset();
-    this.#akka.reset();
+    this.#akka?.reset();
     this.#detour.show(history.state.lesson);
     try {
-      if (hash.toLowerCase().startsWith(LESSON)) {
-        this.#show(this.#lesson);
-        return await openLesson(this.#lesson, hash.slice(LESSON.length), left);
+      if (kind === "lesson") return await this.#openLesson(parts.join("/"), left);
+      const loadPage = PAGES.get(kind);
+      if (loadPage) {
+        this.#show(this.#page);
+        const page = await (await loadPage()).pageOf(parts, left);
+        if (!left.aborted) this.#showPage(page);
+        return;
       }
       if (hash.length > 1) {
         const link = dropped ?? (kept && hash === "#file" ? {} : await readLink(hash.slice(1)));
-        if (left.aborted || await this.#openRun({ ...link, ...kept }, Boolean(kept))) return;
+        if (left.aborted || await this.#openRun({ ...link, ...kept }, Boolean(kept), left)) return;
       }
     } catch (error) {
       if (!left.aborted) this.#player.notice.tell(error);
@@ -89,16 +105,45 @@ class Playground {
     if (!left.aborted) this.#show(this.#front);
   }
 
-  /** @type {(link: import("./types.js").Link, resumes: boolean) => Promise<boolean>} */
-  #openRun(link, resumes) {
+  /** @type {(name: string, left: AbortSignal) => Promise<void>} */
+  async #openLesson(name, left) {
+    const { openLesson } = await import("./lesson.js");
+    if (left.aborted) return;
+    this.#show(this.#lesson);
+    this.#tabs.lesson = name;
+    this.#tabs.show("Tour", [topic => topic.lessons?.includes(name)]);
+    await openLesson(this.#lesson, name, left);
+  }
+
+  /** @type {(page: import("./types.js").Page) => void} */
+  #showPage({ title, element, target, tab, isOf, lessons = [] }) {
+    put(this.#page, element);
+    document.title = `${title} · ${TITLE}`;
+    if (lessons.length > 0 && !lessons.includes(this.#tabs.lesson)) this.#tabs.lesson = lessons[0];
+    if (tab && isOf) this.#tabs.show(tab, [isOf]);
+    if (history.state.scrollY !== undefined) scrollTo(0, history.state.scrollY);
+    else if (target) target.scrollIntoView();
+    else scrollTo(0, 0);
+    fill(target ?? element, { tabindex: -1 }).focus({ preventScroll: true });
+  }
+
+  /** @type {(link: import("./types.js").Link, resumes: boolean, left: AbortSignal) => Promise<boolean>} */
+  async #openRun(link, resumes, left) {
+    const tests = testsForRun(link.saved?.setup.name ?? "");
     const isShared = link.saved && /^#(\d+|figure)\//i.test(location.hash);
     if (link.saved?.setup.name === AKKA && !link.folder) {
+      const { AkkaPlayer } = await import("./akka-player.js");
+      if (left.aborted) return false;
+      this.#akka ??= new AkkaPlayer(this.#player.notice);
+      this.#history.watch(this.#akka.backend);
       this.#show(this.#akka);
+      this.#tabs.show("Explore", tests);
       document.title = `Akka.Cluster · ${TITLE}`;
       return this.#akka.open(isShared ? { saved: link.saved } : link, { isTrusted: resumes || !isShared || !this.#detour.hidden });
     }
     const showsFigure = isShared || this.#isEmbedded ? !link.hidesFigure : undefined;
     this.#show(this.#player);
+    this.#tabs.show(link.puzzle ? "Puzzles" : "Explore", tests, this.#player.codeOpener);
     return this.#player.open(link, { codeKey: link.edits && hashOf(location.hash), resumes, showsFigure });
   }
 

@@ -48,6 +48,9 @@ export class RunPlayer extends HTMLElement {
   #variants = new RunVariants(this.backend);
   #checker = new RunChecker(this.backend);
   #code = new RunCode(this.backend, this.#checker);
+  /** A page may move this too. */
+  codeOpener = this.#code.opener;
+  #puzzle = new RunPuzzle(this.backend, this.#checker, this.#view.offers);
   #valency = new Valency(this.backend, this.#view.state);
   #settings = button("Settings", () => openSettings(this.backend), { "aria-keyshortcuts": "s" });
   #runTools = make("div", { class: "buttons" });
@@ -58,12 +61,12 @@ export class RunPlayer extends HTMLElement {
   constructor() {
     super();
     const { backend } = this;
-    const { state, verdict, centre, extras, offers, about, console, diagramOpener } = this.#view;
+    const { state, verdict, centre, extras, about, console, diagramOpener } = this.#view;
     const share = button("Share", () => openShare(backend, this.#code, Boolean(state.hidden)), { "aria-keyshortcuts": "l" });
     state.opener.ariaKeyShortcuts = "f";
     put(this.#runTools, this.#settings, diagramOpener, state.opener);
     put(this.bar, this.#variants, make("div", { class: "buttons" }, this.#runTools, this.#code.opener, share, helpButton(...HELP)));
-    about.after(new RunPuzzle(backend, this.#checker, offers));
+    about.after(this.#puzzle);
     verdict.append(this.#ending, this.#code.whose, this.#checker);
     console.head.append(promptOf(backend));
     centre.append(this.#how, new RunTransport(backend), branchesOf(backend));
@@ -77,6 +80,7 @@ export class RunPlayer extends HTMLElement {
       state.want(false);
       this.#code.showSourceOf(type);
     });
+    onEvent(this.#puzzle, "reveal", () => this.#describe());
     onEvent(this.#checker, "take-over", () => this.#takeOver());
     onEvent(this.#checker, "valency", () => {
       state.figures.wanted = "";
@@ -100,11 +104,11 @@ export class RunPlayer extends HTMLElement {
   }
 
   /** @type {(link: import("./types.js").Link, visit?: Visit) => Promise<boolean>} Resolves to whether there is something to see. */
-  async open({ saved, folder = folderOf(saved?.setup.name ?? ""), edits, puzzle, shows, valency }, { codeKey, resumes, showsFigure } = {}) {
+  async open({ saved, folder = folderOf(saved?.setup.name ?? ""), edits, puzzle, shows, showsCode, valency }, { codeKey, resumes, showsFigure } = {}) {
     const visit = this.#visits;
     const work = new Work(folder, this.notice, codeKey, edits);
     const needsCompiler = Boolean(edits) || folder.kind === "own" || folder.kind === "exercise";
-    const editsCode = needsCompiler || Boolean(resumes && work.isChanged);
+    const editsCode = needsCompiler || Boolean(showsCode || (resumes && work.isChanged));
     this.#code.setWork(work, saved);
     this.#view.state.figures.wanted = shows?.[0] ?? "";
     if (showsFigure) this.#view.state.wantIfIllustrated();
@@ -113,7 +117,7 @@ export class RunPlayer extends HTMLElement {
     const codeShown = this.#code.show(editsCode || (folder.kind === "model" && isWide.matches));
     const [posed] = await Promise.all([puzzleOf(puzzle), needsCompiler && codeShown]);
     if (visit !== this.#visits) return false;
-    this.backend.puzzle = posed;
+    this.#puzzle.pose(posed, !resumes && Boolean(saved?.branches?.some(moves => moves.length > 1)));
     if (needsCompiler) {
       if (edits) this.notice.tell("This link carries code. Read it: it runs only when you press Run.");
       else if (!work.isChanged && folder.kind === "own") await this.#code.run();
@@ -137,12 +141,22 @@ export class RunPlayer extends HTMLElement {
     say(this.#ending, play?.ending ?? (!isSteered && play?.nextDue === undefined ? IDLE : ""));
     if (!about) return;
     this.#setPhase("running");
-    // A lesson's nodes have the roles of a real cluster, for which there are no variants and no checker.
-    for (const part of [this.#variants, this.#settings, this.#checker]) part.hidden = Boolean(play?.saved.setup.cluster);
     this.#view.console.clear();
-    this.#view.about.title = about.paper;
-    put(this.#view.about, about.givesUp ? [make("b", { class: "bad" }, "Wrong on purpose. It ignores this rule: "), about.givesUp] : about.summary);
+    this.#describe();
     put(this.#how, about.hasRoles && (isSteered ? HOW_TO_STEER : HOW_TO_WATCH));
+  }
+
+  /** Says what runs. The variants and the settings name a mutant, which would give a puzzle away. */
+  #describe() {
+    const { about, saved } = this.backend;
+    const { isRuleSecret } = this.#puzzle;
+    if (!about) return;
+    // A lesson's nodes have the roles of a real cluster, for which there are no variants and no checker.
+    this.#checker.hidden = Boolean(saved?.setup.cluster);
+    for (const part of [this.#variants, this.#settings]) part.hidden = this.#checker.hidden || isRuleSecret;
+    this.#view.about.title = about.paper;
+    put(this.#view.about,
+      !isRuleSecret && (about.givesUp ? [make("b", { class: "bad" }, "Wrong on purpose. It ignores this rule: "), about.givesUp] : about.summary));
   }
 
   /** Goes on from the moment that is shown, with the reader as the network. Watch leads back to the run as it was. */

@@ -4,15 +4,18 @@ const KEY = "actorlab.progress.1";
 
 /**
  * @typedef {{answers: (number | null)[], isFinished?: boolean}} Place The prediction for each step that has run. Null is none.
- * @typedef {{lessons: Record<string, Place>, puzzles: string[], lastLesson?: string}} Progress
+ * @typedef {{lessons: Record<string, Place>, puzzles: string[], lastLesson?: string, path?: string}} Progress
  */
+
+/** @type {string | undefined} What the browser has refused to store. It lasts until the page is closed. */
+let unstored;
 
 /** @returns {Progress} Empty if nothing can be read. */
 export function readProgress() {
   try {
-    const { lessons, puzzles, lastLesson } = JSON.parse(localStorage.getItem(KEY) ?? "{}");
+    const { lessons, puzzles, lastLesson, path } = JSON.parse(unstored ?? localStorage.getItem(KEY) ?? "{}");
     const sound = Object.entries(lessons ?? {}).filter(([, place]) => Array.isArray(place?.answers));
-    return { lessons: Object.fromEntries(sound), puzzles: Array.isArray(puzzles) ? puzzles : [], lastLesson };
+    return { lessons: Object.fromEntries(sound), puzzles: Array.isArray(puzzles) ? puzzles : [], lastLesson, path };
   } catch {
     return { lessons: {}, puzzles: [] };
   }
@@ -24,7 +27,9 @@ export function keepProgress(change) {
   change(progress);
   try {
     localStorage.setItem(KEY, JSON.stringify(progress));
+    unstored = undefined;
   } catch (error) {
+    unstored = JSON.stringify(progress);
     console.debug("The browser does not keep the reader's progress.", error);
   }
 }

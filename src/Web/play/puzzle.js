@@ -1,11 +1,28 @@
 // <run-puzzle> poses a mutant as a puzzle: break its property in as few steps as the checker needs.
-import { button, make, put, update } from "../base/dom.js";
+import { button, make, onEvent, put, update } from "../base/dom.js";
 import { counted } from "../base/words.js";
+import { keepProgress } from "./progress.js";
+import { allTopics, featuredOf, puzzleAddress, puzzleTitle, testsForRun } from "./topics.js";
 
 /** @typedef {import("./types.js").Puzzle} Puzzle */
 
+/** The entry of the history keeps the solution's steps over a reload, so it keeps this too. A new visit is a new attempt. */
+const noteSolutionShown = () => history.replaceState({ ...history.state, isSolutionShown: true }, "");
+
+/** @param {string} name Of a puzzle that has ended. */
+function linkAfter(name) {
+  const topic = testsForRun(name).map(test => allTopics().find(test)).find(Boolean);
+  const featured = topic ? featuredOf(topic) : [];
+  const next = featured.includes(name) && featured[featured.indexOf(name) + 1];
+  if (next) return make("a", { href: puzzleAddress(next) }, `Next: ${puzzleTitle(next)}`);
+  return make("a", { href: `#puzzles/${topic?.name ?? ""}` }, "More puzzles");
+}
+
 export class RunPuzzle extends HTMLElement {
   #hintLine = make("p", { "aria-live": "polite" });
+  #ruleOpener = button("Which rule is missing?", () => this.#reveal());
+  /** @type {Set<string>} The moves that hints have marked. */
+  #hinted = new Set();
   #backend;
   #checker;
   #offers;
@@ -21,22 +38,58 @@ export class RunPuzzle extends HTMLElement {
     this.#checker = checker;
     this.#offers = offers;
     this.className = "panel";
+    onEvent(checker, "solution", noteSolutionShown);
     backend.frames.add(({ play }) => {
       this.hidden = !backend.puzzle;
-      if (backend.puzzle && play) this.#show(backend.puzzle, this.#praiseOf(backend.puzzle, play));
+      if (backend.puzzle && play) this.#show(backend.puzzle, this.#resultOf(backend.puzzle, play));
     });
   }
 
-  /** @type {(puzzle: Puzzle, praise: string | undefined) => void} */
-  #show(puzzle, praise) {
-    const { solution } = puzzle;
+  get isRuleSecret() {
+    return Boolean(this.#backend.puzzle) && !this.#ruleOpener.hidden;
+  }
+
+  /**
+   * @param {Puzzle | undefined} puzzle
+   * @param {boolean} bringsSteps Whether its link has steps that somebody has already taken.
+   */
+  pose(puzzle, bringsSteps) {
+    this.#backend.puzzle = puzzle;
+    this.#ruleOpener.hidden = false;
+    this.#hinted.clear();
+    if (puzzle && bringsSteps) noteSolutionShown();
+  }
+
+  #reveal() {
+    this.#ruleOpener.hidden = true;
+    this.dispatchEvent(new CustomEvent("reveal"));
+  }
+
+  /** Whether the reader has chosen a step without a hint or, in a watched run, has given a command. */
+  get #isOwnWork() {
+    const { saved, moves } = this.#backend;
+    if (history.state?.isSolutionShown) return false;
+    return saved?.setup.steered ? moves.slice(1).some(move => !this.#hinted.has(move)) : moves.some(move => /^@\d+ \w/.test(move));
+  }
+
+  /** @type {(puzzle: Puzzle, result: string | undefined) => void} */
+  #show(puzzle, result) {
+    const { name, goal, property, solution } = puzzle;
     const hint = () => puzzle.steered ? this.#hint(puzzle) : this.#checker.huntSeeds();
+    const claim = this.#backend.scenario?.verdicts?.find(verdict => verdict.name === property)?.claim;
+    const isSolved = Boolean(result) && this.#isOwnWork;
+    if (isSolved) keepProgress(progress => { progress.puzzles = [...new Set([...progress.puzzles, name])]; });
+    if (result) this.#reveal();
     put(this.#hintLine);
-    update(this, [puzzle.name, praise], () => [
-      make("div", { class: "head" }, make("h2", {}, praise ?? puzzle.goal),
-        praise ? make("a", { href: "#" }, "More puzzles") : button("Hint", hint, { "aria-keyshortcuts": "i" }),
-        !praise && solution && button("Show me", () => this.#solve(solution))),
-      this.#hintLine]);
+    update(this, [name, result, isSolved], () => [make("h2", {}, puzzleTitle(name)), result ? [
+      make("p", {}, make("b", {}, isSolved ? "Solved: " : "Shown: "), result, !isSolved && " To solve it yourself, open it again under Puzzles."),
+      linkAfter(name),
+    ] : [
+      make("p", {}, goal, claim && ` The promise: ${claim}`),
+      make("div", { class: "buttons" }, this.#ruleOpener, button("Hint", hint, { "aria-keyshortcuts": "i" }),
+        solution && button("Show me", () => this.#solve(solution))),
+      this.#hintLine,
+    ]]);
   }
 
   /** @type {(puzzle: Puzzle) => string[] | undefined} The rest of the known solution, if the reader has not left it. */
@@ -57,6 +110,7 @@ export class RunPuzzle extends HTMLElement {
     const { way, sentence } = answer;
     this.#checker.forget();
     put(this.#hintLine, way.length > 0 ? `Take the marked step. From here it takes ${counted(way.length, "step")}.` : `${sentence} Go back.`);
+    this.#hinted.add(way[0]);
     this.#offers.pointAt(way[0]);
   }
 
@@ -66,18 +120,18 @@ export class RunPuzzle extends HTMLElement {
     await this.#checker.playWay(solution);
   }
 
-  /** @type {(puzzle: Puzzle, play: import("../run/frames.js").PlayFrame) => string | undefined} Nothing if it is not solved. */
-  #praiseOf(puzzle, play) {
+  /** @type {(puzzle: Puzzle, play: import("../run/frames.js").PlayFrame) => string | undefined} Nothing until the goal is reached. */
+  #resultOf(puzzle, play) {
     const allBroken = this.#backend.scenario?.verdicts?.filter(verdict => verdict.standing === "broken") ?? [];
     const broken = allBroken.find(verdict => verdict.name === puzzle.property) ?? allBroken[0];
     const { solution, loopsTo } = puzzle;
     if (broken) {
       const isShortest = solution && loopsTo === undefined && play.at <= solution.length;
-      return `Solved: ${broken.name} is broken at ${play.name}.${isShortest ? " There is no shorter way." : ""}`;
+      return `${broken.name} is broken at ${play.name}.${isShortest ? " There is no shorter way." : ""}`;
     }
     // A cycle in which ballots or rounds grow never comes to the same state again, so the run's own verdict does not see it.
     if (loopsTo !== undefined && this.#restOf(puzzle)?.length === 0) {
-      return `Solved: ${loopsTo === play.at - 1 ? "it can stay like this" : `the steps after step ${loopsTo} can repeat`} for ever.`;
+      return `${loopsTo === play.at - 1 ? "it can stay like this" : `the steps after step ${loopsTo} can repeat`} for ever.`;
     }
   }
 }

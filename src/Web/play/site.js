@@ -34,7 +34,7 @@ export const loadJson = async path => parse(await (await load(path)).text());
 export const loadSettings = async () => (await load("bank.hocon")).text();
 
 /** @param {string} path Of JSON that is compressed with gzip. */
-async function loadPacked(path) {
+export async function loadPacked(path) {
   const pack = await load(path);
   return parse(await new Response(pack.stream().pipeThrough(new DecompressionStream("gzip"))).text());
 }

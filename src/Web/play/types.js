@@ -19,15 +19,21 @@
  * @typedef {{name: string, summary: string, paper: string, hasRoles: boolean, isLock: boolean}} Model
  * @typedef {{file: string, assemblies: string[]}} Pack
  * @typedef {{holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
- *   chapters: {title: string, topics: Topic[]}[],
+ *   chapters: {title: string, topics: Topic[]}[], paths: Path[], featured: Record<string, Record<string, string>>,
+ *   course: {lesson: string, topic: string, chapter: string}[], readings: string[],
  *   lessons: {name: string, title: string, steps: number}[], packs: Record<string, Pack>}} Index
+ *   `featured` has the titles of puzzles, by topic and mutant. `readings` are the names that may follow #read/.
+ * @typedef {{name: string, title: string, summary: string, lessons: string[], finale: {href: string, title: string}}} Path
+ * @typedef {{title: string, element: HTMLElement, target?: HTMLElement, tab?: "Puzzles" | "Read", isOf?: (topic: Topic) => unknown,
+ *   lessons?: string[]}} Page Something to read. It opens at its `target`.
+ * @typedef {(parts: string[], left: AbortSignal) => Promise<Page>} PageMaker It gets the parts of the address after the first.
  *
  * @typedef {{name: string, topic: string, title: string, answer: string, values?: Record<string, number>, settings?: string[],
  *   script: string[], shows: string}} Question About Akka.Cluster. Each line of its script is a time in seconds and a command, and the last
  *   has only a time. A spec looks for the words of `shows` on the page.
  * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own or exercise.
  * @typedef {{saved?: Saved, folder?: Folder, edits?: Record<string, string>, puzzle?: string, shows?: string[], valency?: boolean,
- *   hidesFigure?: boolean, question?: Question}} Link
+ *   hidesFigure?: boolean, showsCode?: boolean, question?: Question}} Link
  *   What an address asks for. A figure of the course `shows` the figures with these titles.
  */
 

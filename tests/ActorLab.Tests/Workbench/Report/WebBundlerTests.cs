@@ -53,6 +53,30 @@ public sealed class WebBundlerTests
         Assert.Equal("page/a.js is part of a cycle of imports.", refusal.Message);
     }
 
+    [Fact]
+    public void What_is_loaded_on_demand_is_a_chunk_without_the_modules_of_its_script()
+    {
+        var bundler = BundlerOf(
+            ("page/main.js", "import \"./a.js\";\nimport(\"./late.js\");\ngo(/** @type {import(\"./types.js\").T} */ (x));\n"),
+            ("page/late.js", "import \"./a.js\";\nimport \"./b.js\";\n"), ("page/a.js", "early();\n"), ("page/b.js", "later();\n"));
+
+        var (path, chunk) = Assert.Single(bundler.Chunks("page/main.js"));
+        Assert.Equal("page/late.js", path);
+        Assert.Contains("later()", chunk, StringComparison.Ordinal);
+        Assert.DoesNotContain("early()", chunk, StringComparison.Ordinal);
+        Assert.DoesNotContain("later()", bundler.Script("page/main.js"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_changed_chunk_gets_a_new_address_and_a_chunk_loads_no_other()
+    {
+        Assert.NotEqual(ScriptWith("one();"), ScriptWith("other();"));
+        Assert.Throws<InvalidOperationException>(() => ScriptWith("import(\"./main.js\");"));
+
+        static string ScriptWith(string late) =>
+            BundlerOf(("page/main.js", "import(\"./late.js\");\n"), ("page/late.js", late)).Script("page/main.js");
+    }
+
     private static WebBundler BundlerOf(params (string Path, string Text)[] files) =>
         new(path => files.Single(file => file.Path == path).Text);
 }

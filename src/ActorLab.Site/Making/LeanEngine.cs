@@ -1,0 +1,45 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+
+namespace ActorLab.Playground;
+
+/// <summary>Lessons run with the whole pack. Without their hosts, the trimmer can leave the lab's commands out of the lean one.</summary>
+internal static class LeanEngine
+{
+    /// <summary>No run needs these. Their methods are emptied, and their declarations stay for what refers to them.</summary>
+    private static readonly Type[] OnlyForLessons =
+    [
+        typeof(LessonDesk), typeof(BrowserLessonHost), typeof(SimulatedLessonHost), typeof(SimulatedConsole), typeof(LabCommandRuns),
+        typeof(ModelPalette), typeof(ModelSyntax), typeof(ModelWalk), typeof(RunCamera),
+    ];
+
+    /// <param name="folder">Has the engine's assembly, and those that it refers to.</param>
+    public static void RemoveLessons(string folder)
+    {
+        var path = Path.Combine(folder, typeof(Engine).Module.Name);
+        using var resolver = new DefaultAssemblyResolver();
+        resolver.AddSearchDirectory(folder);
+        using var module = ModuleDefinition.ReadModule(path, new ReaderParameters { AssemblyResolver = resolver, InMemory = true });
+        foreach (var type in OnlyForLessons)
+        {
+            Empty(module.GetType(type.FullName));
+        }
+
+        module.Write(path);
+    }
+
+    private static void Empty(TypeDefinition type)
+    {
+        foreach (var nested in type.NestedTypes)
+        {
+            Empty(nested);
+        }
+
+        foreach (var method in type.Methods.Where(method => method.HasBody))
+        {
+            method.Body = new MethodBody(method);
+            method.Body.Instructions.Add(Instruction.Create(OpCodes.Ldnull));
+            method.Body.Instructions.Add(Instruction.Create(OpCodes.Throw));
+        }
+    }
+}

@@ -1,0 +1,57 @@
+// The paths through the lessons, with the reader's place on each.
+import { make } from "../base/dom.js";
+import { keepProgress, readProgress } from "./progress.js";
+import { index } from "./site.js";
+import { labelOf } from "./topics.js";
+
+/** @typedef {import("./types.js").Path} Path */
+/** @typedef {import("./progress.js").Progress} Progress */
+
+/** @type {(lesson: string, progress: Progress) => Path | undefined} The one that the reader chose, if the lesson is on it. */
+export function pathOf(lesson, progress) {
+  const paths = index.paths.filter(path => path.lessons.includes(lesson));
+  return paths.find(path => path.name === progress.path) ?? paths.at(-1);
+}
+
+/** @type {(path: Path, progress: Progress, from?: string) => string | undefined} The first unfinished lesson. Skipped ones come last. */
+export function nextOn({ lessons }, progress, from = "") {
+  const ahead = lessons.slice(Math.max(0, lessons.indexOf(from)));
+  return [...ahead, ...lessons].find(lesson => !progress.lessons[lesson]?.isFinished);
+}
+
+/** @type {(lesson: string, progress: Progress) => string | undefined} */
+export function placeIn(lesson, progress) {
+  const place = progress.lessons[lesson];
+  const steps = index.lessons.find(known => known.name === lesson)?.steps;
+  if (steps && place?.answers.length) return `step ${Math.min(place.answers.length + 1, steps)} of ${steps}`;
+  return place?.isFinished ? "finished" : undefined;
+}
+
+/** @param {Progress} progress Gives a link to where the reader stopped, if there is such a place. */
+export function continuationOf(progress) {
+  const last = index.lessons.find(known => known.name === progress.lastLesson)?.name;
+  if (!last) return undefined;
+  const path = pathOf(last, progress);
+  const lesson = placeIn(last, progress) === "finished" ? path && nextOn(path, progress, last) : last;
+  return lesson && make("a", { href: `#lesson/${lesson}` }, "Continue: ", [labelOf(lesson), placeIn(lesson, progress)].filter(Boolean).join(", "));
+}
+
+/** @type {(path: Path, progress: Progress) => HTMLElement} */
+export function pathCard(path, progress) {
+  const { name, title, summary, lessons, finale } = path;
+  const finished = lessons.filter(lesson => progress.lessons[lesson]?.isFinished);
+  const isChosen = pathOf(progress.lastLesson ?? "", progress) === path;
+  const next = nextOn(path, progress, isChosen ? progress.lastLesson : undefined);
+  const hasBegun = isChosen || finished.length > 0;
+  const choose = () => keepProgress(kept => { kept.path = name; });
+  /** @type {(lesson: string, attributes: Record<string, unknown>, ...text: unknown[]) => HTMLElement} */
+  const linkTo = (lesson, attributes, ...text) => make("a", { href: `#lesson/${lesson}`, click: choose, auxclick: choose, ...attributes }, text);
+  return make("section", { "class": "path panel", "data-path": name },
+    make("h2", {}, title), make("p", { class: "dim" }, summary),
+    make("ol", {}, lessons.map((lesson, place) => make("li", {}, linkTo(lesson,
+      { "class": finished.includes(lesson) && "good", "aria-current": hasBegun && lesson === next && "step", "title": placeIn(lesson, progress) },
+      make("small", {}, finished.includes(lesson) ? "✓" : place + 1), " ", labelOf(lesson))))),
+    make("div", { class: "head" },
+      next ? linkTo(next, { class: "go" }, hasBegun ? `Continue: ${labelOf(next)}` : "Start") : make("a", { class: "go", href: finale.href }, finale.title),
+      lessons.length > 0 && make("span", { class: "dim" }, hasBegun ? `${finished.length} of ${lessons.length} finished` : `${lessons.length} lessons`)));
+}
