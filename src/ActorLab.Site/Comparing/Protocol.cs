@@ -24,7 +24,7 @@ internal enum TrialFault
 }
 
 /// <summary>What the theory says of a protocol under a fault.</summary>
-/// <param name="Claim">The worst outcome that it allows. The site is not made if the runs give another.</param>
+/// <param name="Claim">The worst outcome that the runs should show. The site is not made if the runs give another.</param>
 /// <param name="Why">The reason, as a sentence.</param>
 /// <param name="Scenario">Replaces the protocol's own.</param>
 /// <param name="Values">Parameters besides the protocol's own.</param>

@@ -1,6 +1,6 @@
 // The paths through the lessons, with the reader's place on each.
 import { make } from "../base/dom.js";
-import { keepProgress, readProgress } from "./progress.js";
+import { keepProgress } from "./progress.js";
 import { index } from "./site.js";
 import { labelOf } from "./topics.js";
 
