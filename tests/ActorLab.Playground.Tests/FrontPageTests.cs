@@ -84,13 +84,14 @@ public sealed class FrontPageTests
     public void Topics_follow_the_course_and_open_something_that_exists()
     {
         var topics = _gallery.List("chapters").SelectMany(chapter => chapter!.List("topics")).ToList();
+        var akka = _gallery.List("paths").Single(path => path!.Text("name") == "akka");
         var playable = _gallery.List("algorithms").SelectMany(algorithm => algorithm!.List("scenarios")).Select(name => $"{name}")
             .Concat(_gallery.List("models").Select(model => model!.Text("name"))).ToList();
 
         Assert.All(topics, topic => Assert.Contains(topic!.Text("opens"), playable));
         Assert.Equal(
             _gallery.List("lessons").Select(lesson => lesson!.Text("name")),
-            topics.SelectMany(topic => topic!["lessons"]?.AsArray() ?? []).Select(name => $"{name}").Distinct());
+            topics.Append(akka).SelectMany(topic => topic!["lessons"]?.AsArray() ?? []).Select(name => $"{name}").Distinct());
     }
 
     /// <summary>How long the page takes for a gap between two moments at normal speed, as <c>playback.js</c> has it.</summary>
