@@ -30,7 +30,7 @@ export class TopicTabs extends HTMLElement {
     this.#topic = topic;
     this.hidden = !topic && !codeOpener;
     put(this, !topic ? codeOpener : [
-      topic.name === AKKA && current === "Explore" ? undefined : make("b", { title: topic.title }, topic.title),
+      topic.name === AKKA && current === "Explore" ? undefined : make("b", {}, topic.title),
       tab("Tour", lesson && `#lesson/${lesson}`),
       tab("Explore", `#${topic.opens}`),
       tab("Puzzles", puzzlesOf(topic).length > 0 && `#puzzles/${topic.name}`),
