@@ -12,10 +12,11 @@ public sealed class ProtocolTableTests
     [Theory]
     [InlineData("two-phase-commit", 2, "2 VoteRequest, 2 Vote, 2 Decide, 2 Acknowledge")]
     [InlineData("three-phase-commit", 4, "2 VoteRequest, 2 Vote, 2 Prepare, 2 Ack, 2 Decide")]
-    [InlineData("paxos", 4, "2 Prepare")]
-    [InlineData("multi-paxos", 2, "2 Accept, ")]
+    [InlineData("paxos", 4, "2 Prepare, 2 Promise, 2 Accept, 6 Accepted")]
+    [InlineData("multi-paxos", 2, "2 Accept, 2 Accepted, 2 Chosen")]
     [InlineData("raft", 2, "4 AppendEntries, 4 AppendEntriesReply")]
     [InlineData("generals", 2, "9 Oral")]
+    [InlineData("signed-generals", 2, "3 Signed")]
     [InlineData("pbft", 3, "3 PrePrepare, 9 Prepare, 12 Commit")]
     public void The_counts_are_those_that_follow_from_the_protocol(string name, int delays, string messages)
     {

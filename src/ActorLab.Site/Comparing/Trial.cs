@@ -76,8 +76,8 @@ internal sealed class Trial
         var waiting => 2 * (Deciders.Count() - waiting) > _nodes.Count ? TrialOutcome.Majority : TrialOutcome.Waits,
     };
 
-    /// <summary>How many messages followed each other until the first of the nodes that must decide had done so.</summary>
-    public int Delays => Tally.Decisions[Deciders.First()].Delays;
+    /// <summary>How many messages followed each other until the first node had decided or, if it only gives an order, all others.</summary>
+    public int Delays => (_protocol.OnlyOthersDecide ? Deciders : Deciders.Take(1)).Max(node => Tally.Decisions[node].Delays);
 
     /// <summary>What became of each node, such as "n2 commits".</summary>
     public IEnumerable<string> Fates => _nodes.Select(node => $"{node} {FateOf(node)}");

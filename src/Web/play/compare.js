@@ -43,7 +43,7 @@ const methodOf = ({ runs, seconds }) => [
     + "already elected their leader, Multi-Paxos's client has its session, and checksums stand in for PBFT's signatures.",
   "Messages are all that one node sends to another, from the request until the last node has decided. Heartbeats in that time count. "
     + "The user is on the first node, so the request is free. The table shows the run with the fewest round trips and, among those, the fewest messages.",
-  "Round trips are half the length of the longest chain of messages that leads to the first node's decision, or to the first lieutenant's.",
+  "Round trips are half the length of the longest chain of messages that leads to the first node's decision, or to any lieutenant's.",
   `Under a fault, the table shows the worst of the runs, and how often that came if not always. Nothing is repaired. A node waits if it has `
     + `not decided after ${seconds} simulated seconds. “Unsafe” means that a property of the protocol was violated.`,
   ...COLUMNS.map(fault => `${FAULTS[fault].label}: ${FAULTS[fault].method}`),
