@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using ActorLab.Core.Figures;
 using static System.FormattableString;
 
 namespace ActorLab.Algorithms.Nakamoto;
@@ -102,7 +103,7 @@ public static class RaceScenario
         return new Scenario
         {
             Name = Name,
-            Illustration = new() { Facts = FactsOf },
+            Illustration = new() { Facts = FactsOf, Card = CardOf, Label = LabelOf },
             Placements =
             [
                 .. Racer.Nodes.Select(node =>
@@ -121,6 +122,23 @@ public static class RaceScenario
             ],
         };
     }
+
+    private static ActorCard? CardOf(object state) => state switch
+    {
+        RacerState racer when racer.Races.Values.LastOrDefault() is { } lane =>
+            new(("blocks in its chain", $"{lane.Miner.Tree.Head.Height}"), ("kept secret", $"{lane.Secret.Withheld.Count}")),
+        RacerState { Last: { Attack: DoubleSpend } last } => new(("the payment", last.IsReversed ? "is undone" : "stands")),
+        RacerState { Last: { } last } => new(("its blocks", $"{last.Won} of {last.Height}")),
+        _ => new(),
+    };
+
+    private static string? LabelOf(object message) => message switch
+    {
+        Baton { Mail.IsEmpty: false } => "news of the chain",
+        Baton { Result: null } => "you find the next block",
+        Baton => "the race is over",
+        _ => null,
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {
