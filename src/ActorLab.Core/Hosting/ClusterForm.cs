@@ -39,7 +39,8 @@ public record ClusterForm(string Name, string Summary, Func<ScenarioRequest, Sce
     public bool IsSharded { get; init; }
 
     /// <summary>Builds the same roles without Akka.Cluster.Sharding, for a lesson's simulated nodes.</summary>
-    internal Func<ScenarioRequest, Scenario>? BuildUnsharded { get; init; }
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Func<ScenarioRequest, Scenario>? BuildUnsharded { get; init; }
 
     /// <summary>The operations that users can request. Each becomes a command.</summary>
     public Seq<OperationKind> Operations { get; init; }

@@ -42,8 +42,8 @@ internal static partial class Suggestions
     /// </summary>
     private static List<string> Opening(LessonPlan lesson, List<string> nodes) =>
     [
-        .. lesson.Commands.Select(command => command.Line)
-            .Where(line => !LabSubcommands.IsLabCommand(line) && !line.StartsWith($"{TimePalette.Name} ", StringComparison.Ordinal))
+        .. lesson.Commands.Where(command => !command.IsForLab && !command.IsForModel).Select(command => command.Line)
+            .Where(line => !line.StartsWith($"{TimePalette.Name} ", StringComparison.Ordinal))
             .TakeWhile(line => !LinePattern.NamesIn(line).Any() && NodeName().Matches(line).All(name => nodes.Contains(name.Value)))
             .Take(MaxFromLesson),
     ];

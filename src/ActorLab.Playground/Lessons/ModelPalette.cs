@@ -38,7 +38,7 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
         {
             lock (_gate)
             {
-                ShootBefore(step.Commands[0].Line);
+                ShootBefore([.. step.Commands.TakeWhile(command => command.IsForModel).Select(command => command.Line)]);
                 return true;
             }
         }
@@ -48,16 +48,34 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
         }
     }
 
-    private void ShootBefore(string line)
+    /// <summary>A step that opens a run begins after its first commands with <c>--at-once</c>, which are tried on a copy.</summary>
+    private void ShootBefore(List<string> lines)
     {
-        var (_, name, given) = Commands.Parse(line, new PaletteSet([Palette]), []);
-        if (name == ModelSyntax.Back.Name)
+        var palettes = new PaletteSet([Palette]);
+        var calls = lines.ConvertAll(line => Commands.Parse(line, palettes, []));
+        if (calls[0].Command == ModelSyntax.Back.Name)
         {
-            Walk.PreviewBack(given);
+            Walk.PreviewBack(calls[0].Given);
+            return;
         }
-        else
+
+        var present = _walk;
+        try
         {
-            (name == ModelSyntax.Open.Name ? NewWalk(given) : Walk).Camera.Shoot();
+            if (calls[0].Command == ModelSyntax.Open.Name)
+            {
+                _walk = NewWalk(calls[0].Given);
+                foreach (var (palette, name, given) in calls.Skip(1).TakeWhile(call => ModelSyntax.IsAtOnce(call.Given)))
+                {
+                    palettes.Find(palette, name).Command.Handler!(given, CancellationToken.None).GetAwaiter().GetResult();
+                }
+            }
+
+            Walk.Camera.Shoot(note: "");
+        }
+        finally
+        {
+            _walk = present;
         }
     }
 

@@ -46,6 +46,8 @@ internal static class ModelSyntax
     public static Command Back { get; } =
         FaultSyntax.Of("model back before", "Returns to a marked moment.", [Parameter.Text("name", "that of the mark", 40)]);
 
+    public static bool IsAtOnce(CommandContext c) => c.Flag(AtOnce.Name);
+
     public static string[] PatternsIn(CommandContext c, string parameter) =>
         c.TextOrNull(parameter)?.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) ?? [];
 

@@ -21,7 +21,7 @@ internal sealed class ModelWalk
     {
         _run = SteeredRun.Of(algorithms, ModelSyntax.SetupOf(algorithms, opening));
         _run.Take(Find(opening.TextOrNull("start") ?? "*", opening).Move);
-        var kind = _run.Setup.Name.Contains(':') ? "An attempt that lacks a rule" : "The real code";
+        var kind = _run.Setup.Name.Contains(':') ? "A flawed attempt" : "The model checker";
         Camera = new RunCamera(reel, _run, $"{kind}, one chosen step at a time", gate);
     }
 
@@ -122,7 +122,7 @@ internal sealed class ModelWalk
         foreach (var move in moves)
         {
             Step(move, c);
-            if (!c.Flag("at-once"))
+            if (!ModelSyntax.IsAtOnce(c))
             {
                 Camera.Shoot();
             }
@@ -133,7 +133,7 @@ internal sealed class ModelWalk
             throw new CommandFailed(_run.Now.Scene.Ending ?? "No such step is possible now: model offers lists those that are.");
         }
 
-        if (c.Flag("at-once"))
+        if (ModelSyntax.IsAtOnce(c))
         {
             Camera.Shoot($"{Counted.Of(_run.Now.Number - from, "step")} later.");
         }

@@ -60,6 +60,7 @@ export class LessonRun {
   async #ask(fields) {
     const request = { do: "lesson", ...fields };
     const state = await this.#engine.ask(request, { onProgress: text => this.onProgress(text) });
+    this.isStarting = false;
     this.#answered.push(request);
     return state;
   }

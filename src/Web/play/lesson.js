@@ -97,7 +97,6 @@ class Tour {
     /** @type {Lesson} */
     const running = { ...this.#lesson, phase: "running", answer };
     this.#draw(running, "waiting");
-    if (this.#run.isStarting) put(this.#status, "Starting .NET in your browser…");
     this.#run.onProgress = text => put(this.#status, text);
     await this.#run.run(answer);
     this.#draw(running, "playing");
@@ -149,7 +148,7 @@ class Tour {
       thoughtOf(activity ? { ...lesson, phase: "running" } : lesson, choice => this.#act(() => this.#runStep(choice)), kinds),
       isOpen && challenge && make("p", { class: "challenge" }, prose(challenge, kinds), " ", button("Try it yourself", () => this.#explore(challenge))),
     ]);
-    put(this.#status);
+    put(this.#status, activity === "waiting" && this.#run.isStarting && "Starting .NET in your browser…");
     put(this.#panel,
       make("div", { class: "head" }, make("h2", {}, title), make("span", { class: "hint" }, `Step ${number} of ${steps}`),
         button("Start over", () => this.#act(() => this.#startOver()), { class: "hint" })),

@@ -6,6 +6,7 @@ import { outcomeOf } from "./steps.js";
 import { RunView } from "./view.js";
 
 /** @typedef {import("./shots.js").Shot} Shot */
+/** @typedef {{title?: string, isStepped: boolean}} FigureWish */
 
 /** @param {Shot} shot */
 function captionOf({ note, frame: { akka, scenarios } }) {
@@ -33,8 +34,8 @@ export class LessonStage {
   #again = button("Play again", () => this.backend.play(this.#range));
   controls = make("div", { class: "head replay" }, this.#source, this.#again, this.#slider, this.#clock);
   #range = { from: 0, to: 0 };
-  /** @type {string[] | undefined} Those of a step whose first frame has yet to come. */
-  #looks;
+  /** @type {FigureWish | undefined} That of a step whose first frame has yet to come. */
+  #figure;
 
   /** @param {(number: number) => Promise<Shot>} fetch */
   constructor(fetch) {
@@ -53,18 +54,18 @@ export class LessonStage {
 
   /**
    * Resolves once the step's last picture is shown, or the reader has chosen another.
-   * @param {Pick<import("./lesson-view.js").Lesson, "shots" | "look">} step
+   * @param {Pick<import("./lesson-view.js").Lesson, "shots" | "look" | "isStepped">} step
    * @param {boolean} plays Whether the pictures before the last are shown too.
    * @param {number} [delay] Milliseconds before they begin to move.
    */
-  async show({ shots, look }, plays, delay) {
+  async show({ shots, look, isStepped }, plays, delay) {
     this.backend.pause();
     if (!shots) {
       this.view.classList.add("blank");
       return;
     }
     this.#range = shots;
-    this.#looks = look;
+    this.#figure = { title: figureIn(look), isStepped };
     Object.assign(this.#slider, { min: shots.from, max: shots.to, disabled: shots.from === shots.to });
     this.#again.disabled = this.#slider.disabled;
     await (plays ? this.backend.play(shots, delay) : this.backend.show(shots.to));
@@ -82,14 +83,17 @@ export class LessonStage {
     this.#interleaving.hidden = shot.frame.nodes.length > 0;
     put(this.#interleaving, !this.#interleaving.hidden && interleavingOf(scenario?.time?.steps ?? []));
     this.#interleaving.querySelector("tr:last-child")?.scrollIntoView({ block: "nearest" });
-    if (this.#looks) this.#chooseFigure(figureIn(this.#looks));
-    this.#looks = undefined;
+    if (this.#figure) this.#chooseFigure(this.#figure);
+    this.#figure = undefined;
   }
 
-  /** @param {string | undefined} title An algorithm that does not lay out its stage shows its idea in a figure, also unasked. */
-  #chooseFigure(title) {
+  /**
+   * An algorithm that does not lay out its stage shows its idea in a figure. Steps that derive that idea get it only if they ask.
+   * @param {FigureWish} wish
+   */
+  #chooseFigure({ title, isStepped }) {
     const { figures, stage } = this.backend.scenario ?? {};
     this.view.state.figures.wanted = title ?? "";
-    this.view.state.want(title !== undefined || (Boolean(figures?.length) && (!stage || stage.layout === "Automatic")));
+    this.view.state.want(title !== undefined || (!isStepped && Boolean(figures?.length) && (!stage || stage.layout === "Automatic")));
   }
 }

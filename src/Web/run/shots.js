@@ -23,6 +23,13 @@ const keyOf = ({ message }) => `${message.key.from} ${message.to} ${message.text
 /** @type {(flight: Flight, shot: Shot | undefined) => boolean} */
 const isIn = (flight, shot) => flightsOf(shot).some(other => keyOf(other) === keyOf(flight));
 
+/** @type {(earlier: Shot, later: Shot) => boolean} Whether the moves of the later shot begin with those of the earlier one. */
+function leadsTo(earlier, later) {
+  const [one, other] = [earlier, later].map(shot => shot.frame.play?.saved);
+  return JSON.stringify(one?.setup) === JSON.stringify(other?.setup)
+    && (one?.branches?.[0] ?? []).every((move, place) => move === other?.branches?.[0][place]);
+}
+
 export class ShotBackend extends Backend {
   /** @type {Shot | undefined} */
   shot;
@@ -74,11 +81,16 @@ export class ShotBackend extends Backend {
       await new Promise(resume => setTimeout(resume, millis));
       return play === this.#plays;
     };
+    /** @type {Shot | undefined} */
+    let first;
+    let isSettingUp = true; // A step may begin by building the state that its question has shown.
     for (let number = from; number < to && !calm.matches; number++) {
       const [shot, next] = await Promise.all([this.#load(number), this.#load(number + 1)]);
       if (play !== this.#plays) return;
       if (number + 2 <= to) this.#load(number + 2).catch(() => {});
-      if (JSON.stringify(shot.frame.play?.saved) === JSON.stringify(next.frame.play?.saved)) continue;
+      if (number === from) first = shot;
+      isSettingUp &&= first !== undefined && leadsTo(next, first);
+      if (isSettingUp || (leadsTo(shot, next) && leadsTo(next, shot))) continue;
       if (!await goesOn(startsAt - performance.now())) return;
       this.#draw(number, shot, half, flight => !isIn(flight, next) && (next.hasLostMessage ? "lost" : "arrives"));
       if (!await goesOn()) return;

@@ -85,19 +85,26 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
         await using var browser = await LiveBrowser.Start();
         var page = await browser.Open(await lab.NewLink());
         await page.Press("Lessons");
-        await page.Press("Start cap");
+        await page.Press("Start paxos");
         await page.Press("Run this");
-        await page.Press("b) No, n3 has to store it too.");
+        await page.Shows(".tour [data-actor='n2/proposer']", "idle");
         await page.Press("Run this");
-        await page.Shows(".lesson", "You chose b, but it was a) Yes, n1 and n2 are enough.");
-        await page.Shows(".lesson", "Why not b: The write is sent to all three replicas");
-        await page.Shows(".lesson .transcript", "is on n1, n2");
+        await page.Shows(".tour [data-actor='n1/acceptor']", "v1");
+
+        await page.Press("Lessons");
+        await page.Press("Start raft-partition");
+        await page.Shows(".lesson", "scenario start raft");
+        await page.Press("Run this");
+        await page.ClickAsync(".lesson .answers button:has-text('It refuses red, as it has no majority')");
+        await page.Press("Run this");
+        await page.Shows(".lesson .why.not", "n1 has not noticed the cut yet");
+        await page.Shows(".lesson .transcript", "not yet");
         await page.Shows(".side:has([data-node=n1]) ~ .side [data-node=n3]");
         var (ring, panel) = (await page.Locator("actor-stage").BoundingBoxAsync(), await page.Locator(".lesson").BoundingBoxAsync());
         Assert.True(panel!.X + panel.Width <= ring!.X && panel.Y + panel.Height <= 720);
 
         await Says(lab, "lesson next", "Step 2 of 4");
-        await page.Shows(".lesson", "Choose availability");
+        await page.Shows(".lesson", "The larger side");
         await Says(lab, $"lesson load {await Save(lab, Own)}", "");
         await page.Shows(".lesson h2", "<b>Mine</b>");
         await page.Press("Close the lesson");
