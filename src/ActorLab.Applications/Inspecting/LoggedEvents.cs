@@ -56,7 +56,7 @@ internal sealed class LoggedEvents(Chronicle chronicle)
         var meaning = state switch
         {
             "WasOldest" => "is no longer the oldest, and asks the next one to take its singletons",
-            "BecomingOldest" => "is now the oldest, and waits until the previous one has handed over or is removed",
+            "BecomingOldest" => "is now the oldest, and waits until the previous one has handed over, or has been removed for a while",
             "HandingOver" => "hands over: a singleton must stop there before it starts elsewhere",
             _ => null,
         };

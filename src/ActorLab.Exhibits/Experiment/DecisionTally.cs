@@ -1,8 +1,9 @@
 using System.Text.RegularExpressions;
 using ActorLab.Algorithms.Pbft;
 using ActorLab.Algorithms.Raft;
+using ActorLab.Core;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Lab;
 
 /// <summary>A node's decision, in words, and the length of the longest chain of messages between nodes that led to it.</summary>
 internal sealed record NodeDecision(string Words, int Delays);
