@@ -30,6 +30,12 @@ public static class SnapshotMutants
             Check = new("nodes=2 money=1 rich=1 transfers=1 snapshots=2 spends=1 collect=0"),
             Simulate = new("nodes=2 money=1 transfers=20 snapshots=50 spends=20"),
         },
+        Of(
+            account => new RecordsPastTheMarker(account),
+            "Section 3.2, Marker-Receiving Rule: the recording of a channel ends at its marker.", SnapshotProperties.RecordedTotal) with
+        {
+            Simulate = new("money=100 rate=200 snapshots=20 collect=0"),
+        },
     ];
 
     private static Mutant Of<T>(Func<AccountOptions, T> process, string givesUp, string breaks, int spends = 0)
@@ -104,6 +110,23 @@ public static class SnapshotMutants
         /// <summary>What comes before the state is recorded is in the state; it is right in this.</summary>
         protected override LocalSnapshot InChannel(LocalSnapshot part, NodeId channel, long amount) =>
             part.Open.Except(Options.Incoming).IsEmpty ? base.InChannel(part, channel, amount) : part;
+    }
+
+    /// <summary>Also records what arrives on a closed channel, which its sender has counted already.</summary>
+    private sealed class RecordsPastTheMarker(AccountOptions options) : ChandyLamportProcess(options)
+    {
+        public override AccountState Receive(AccountState state, Address sender, BankMessage message, Turn<BankMessage> turn)
+        {
+            if (message is BankMessage.Transfer(var amount))
+            {
+                foreach (var (snapshot, part) in state.Disk.Parts.Where(pair => !pair.Value.Open.Contains(sender.Node)))
+                {
+                    state = state.WithPart(snapshot, InChannel(part, sender.Node, amount));
+                }
+            }
+
+            return base.Receive(state, sender, message, turn);
+        }
     }
 
     private sealed class SendsNoMarkers(AccountOptions options) : ChandyLamportProcess(options)

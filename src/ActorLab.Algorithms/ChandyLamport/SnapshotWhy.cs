@@ -27,6 +27,7 @@ internal static class SnapshotWhy
             BankMessage.Transfer(var amount) when earlier.Values.Any(part => HasState(part) && part.Open.Contains(channel)) =>
                 $"{amount} comes after it recorded its state but before this channel's marker, "
                 + (earlier == parts ? "yet it does not record that" : "so it was in the channel (3.2)"),
+            BankMessage.Transfer(var amount) when earlier != parts => $"{amount} comes after this channel's marker, yet it records that",
             Invoke when parts.Keys.Except(earlier.Keys).ToList() is [var id] => $"{Recording(parts[id])} for {id}, and {markers} (3.2)",
             _ => null,
         };

@@ -4,7 +4,7 @@ using ActorLab.Core.Figures;
 
 namespace ActorLab.Algorithms.Raft;
 
-/// <summary>The mutants from which the lesson derives the leader and the two majorities.</summary>
+/// <summary>The mutants from which the lesson derives the leader, its term and the two majorities.</summary>
 internal static class RaftAttempts
 {
     private static readonly Property.Always CopiesAgree = new(
@@ -76,6 +76,23 @@ internal static class RaftAttempts
             }
 
             return base.Receive(state, sender, message, turn);
+        }
+    }
+
+    /// <summary>A follower answers an old leader as if its term still ran, unless that touches entries it has applied.</summary>
+    public sealed class ObeysOldTerms(Set<NodeId> members, RaftOptions options)
+        : RaftServer(members, options), IRole<RaftState, RaftDisk, RaftMessage>
+    {
+        public new RaftState Receive(RaftState state, Address sender, RaftMessage message, Turn<RaftMessage> turn)
+        {
+            if (state.Role != ServerRole.Follower || message is not RaftMessage.AppendEntries append
+                || append.Term >= state.CurrentTerm || append.PrevLogIndex < state.CommitIndex)
+            {
+                return base.Receive(state, sender, message, turn);
+            }
+
+            var after = base.Receive(state with { Disk = state.Disk with { CurrentTerm = append.Term } }, sender, message, turn);
+            return after with { Disk = after.Disk with { CurrentTerm = state.CurrentTerm } };
         }
     }
 

@@ -90,6 +90,18 @@ public static class RaftMutants
             (members, options) => new RaftAttempts.CommitsAlone(members, options),
             "Section 5.3: an entry is committed only when a majority has stored it.",
             RaftProperties.LeaderCompleteness, RaftProperties.StateMachineSafety) with { Check = Elections("terms=2") },
+        Of(
+            (members, options) => new ComparesOnlyLengths(members, options),
+            "Section 5.4.1: of two logs that end in different terms, the one with the later term is more up-to-date.",
+            RaftProperties.LeaderCompleteness, RaftProperties.StateMachineSafety),
+        Of(
+            (members, options) => new RaftAttempts.ObeysOldTerms(members, options),
+            "Section 5.1: a server rejects a request with a stale term.",
+            RaftProperties.LeaderCompleteness, RaftProperties.StateMachineSafety) with
+        {
+            Check = Elections("terms=2"),
+            Simulate = Servers(FaultMixes.Late),
+        },
     ];
 
     /// <summary>Three servers without clients, elections as in Figure 2; a message that never arrives is as good as lost.</summary>
@@ -132,6 +144,12 @@ public static class RaftMutants
     public sealed class SkipsUpToDateCheck(Set<NodeId> members, RaftOptions options) : RaftServer(members, options)
     {
         protected internal override bool IsUpToDate(RaftState voter, long lastLogIndex, long lastLogTerm) => true;
+    }
+
+    private sealed class ComparesOnlyLengths(Set<NodeId> members, RaftOptions options) : RaftServer(members, options)
+    {
+        protected internal override bool IsUpToDate(RaftState voter, long lastLogIndex, long lastLogTerm) =>
+            lastLogIndex >= voter.Log.LastIndex;
     }
 
     /// <summary>A message that comes late takes away what a later one brought and what was acknowledged.</summary>

@@ -14,7 +14,8 @@ internal static class CoordinatorFigures
         [
             ConsensusFigures.Processes<CoordinatedState>(
                 run, "Each passes on the coordinator's value, or \"?\" if it suspects the coordinator. A majority for a value decides it.",
-                ("round", state => $"{state.Round}"), ("estimate", state => ConsensusFigures.BoxOf(state.Estimate)),
+                ("round", state => state.Round == 0 ? "" : $"{state.Round}"),
+                ("estimate", state => ConsensusFigures.BoxOf(state.Estimate)),
                 ("has heard", state => ConsensusFigures.Votes(state.Heard.Find(state.Round)))),
         ],
         Label = message => message switch

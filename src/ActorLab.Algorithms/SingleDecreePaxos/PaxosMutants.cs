@@ -64,6 +64,13 @@ public static class PaxosMutants
             Check = null, // It goes on for ever in new rounds, and their proposals are remembered.
             Simulate = new("proposers=2 learners=1 alone=100", FaultMixes.Restless),
         },
+        OfProposer(
+            (acceptors, ballots) => new AdoptsTheLowest(acceptors, ballots),
+            "Section 2.2, P2c: of several reported proposals, the highest-numbered one counts.", Consistency) with
+        {
+            Check = null, // It takes three ballots, which make too many worlds.
+            Simulate = new("proposers=3 ballots=20 asks=3", FaultMixes.Restless with { Loss = 0.3 }, quiet: 1),
+        },
     ];
 
     private static Mutant OfProposer<T>(Func<Seq<Address>, int, T> proposer, string givesUp, Seq<string> breaks)
@@ -90,6 +97,23 @@ public static class PaxosMutants
     private sealed class TakesItsOwnValue(Seq<Address> acceptors, int ballots) : Proposer(acceptors, ballots)
     {
         protected override string ValueOf(ProposerState state) => state.Value!;
+    }
+
+    /// <summary>Of two reports it drops the higher, so that the lower is the only one left to adopt.</summary>
+    private sealed class AdoptsTheLowest(Seq<Address> acceptors, int ballots)
+        : Proposer(acceptors, ballots), IRole<ProposerState, ProposerDisk, PaxosMessage>
+    {
+        public new ProposerState Receive(ProposerState state, Address sender, PaxosMessage message, Turn<PaxosMessage> turn)
+        {
+            if (message is PaxosMessage.Promise { Highest: { } report } promise && state.Highest is { } earlier
+                && promise.Number == NumberOf(state.Disk.Round, turn.Self))
+            {
+                state = state with { Highest = report.Number < earlier.Number ? report : earlier };
+                message = promise with { Highest = null };
+            }
+
+            return base.Receive(state, sender, message, turn);
+        }
     }
 
     private sealed class ReusesItsBallot(Seq<Address> acceptors, int ballots) : Proposer(acceptors, ballots)

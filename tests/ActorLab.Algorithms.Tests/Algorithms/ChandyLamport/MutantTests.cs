@@ -9,6 +9,7 @@ public sealed class MutantTests
     [InlineData("snapshot:sends-before-marker", SnapshotProperties.RecordedTotal, 9)]
     [InlineData("snapshot:drops-channel-state", SnapshotProperties.RecordedTotal, 7)]
     [InlineData("snapshot:records-after-its-marker", SnapshotProperties.RecordedTotal, 8)]
+    [InlineData("snapshot:records-past-the-marker", SnapshotProperties.RecordedTotal, 7)]
     [InlineData("snapshot:sends-no-markers", SnapshotProperties.SnapshotsComplete, 8)]
     [InlineData("snapshot:finds-no-work-in-channels", SnapshotProperties.StableProperty, 5)]
     public void Each_mutant_is_caught_by_the_property_that_should(string name, string property, int steps)

@@ -14,7 +14,7 @@ public sealed class MutantListTests
         "raft:acknowledges-before-disk", "raft:truncates-on-stale-append", "raft:skips-up-to-date-check", "raft:forgets-its-term",
         "raft:changes-before-commit", "three-phase:backup-decides-at-once", "lease:forgets-the-fence", "tx:ignores-epochs",
         "ben-or:begins-anew", "paxos:forgets-its-promise", "multi-paxos:reuses-its-ballot",
-        "pbft:forgets-what-prepared", "pbft:trusts-the-new-primary",
+        "pbft:forgets-what-prepared", "pbft:trusts-the-new-primary", "raft:obeys-old-terms",
     ];
 
     public static TheoryData<string> Quick() =>
