@@ -60,7 +60,7 @@ internal static class ClusterExplanation
             var members = string.Join("; ", clusters.Select(cluster => $"one with {Listed(cluster.Names)}"));
             yield return new AkkaSentence(
                 AkkaTopic.SplitBrain, [],
-                $"There are {clusters.Count} separate clusters: {members}. Clusters never merge, and no resolver notices this. "
+                $"There are {clusters.Count} separate clusters: {members}. Clusters never merge. "
                 + "Keep one, and restart the other nodes.");
         }
     }

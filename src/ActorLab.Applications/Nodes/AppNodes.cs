@@ -67,9 +67,12 @@ internal sealed class AppNodes(Application application) : INodePrograms
         return program with { Path = _replaced.GetValueOrDefault(node, program.Path) };
     }
 
+    /// <summary>The bank has a folder of its own. Lessons erase its journal, and a user's program may have data here too.</summary>
+    public string DataPath => Path.Combine(_folder.Root, LabFiles.Application, Application.IsBuiltIn ? "built-in" : "");
+
     public ProcessStartInfo Prepare(NodeConfig config, FaultPlan plan)
     {
-        var (node, program, data) = (config.Name, ProgramOf(config.Name), Path.Combine(_folder.Root, LabFiles.Application));
+        var (node, program, data) = (config.Name, ProgramOf(config.Name), DataPath);
         var file = Path.Combine(Directory.CreateDirectory(Path.Combine(data, node)).FullName, "agent.json");
         File.WriteAllText(file, AgentJson.Write(new AgentConfig
         {

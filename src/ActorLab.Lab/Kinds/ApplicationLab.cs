@@ -40,7 +40,7 @@ internal sealed class ApplicationLab : AkkaLab
 
     private NodeAdder Adder => new(_app, Parts.Supervisor, Parts.Setup, Parts.Folder, Parts.Faults, Starter);
 
-    private BankProcesses Bank => new(_app, _users, Parts.Supervisor, Parts.Survey, Starter, Parts.Folder, Parts.Options.Shape);
+    private BankProcesses Bank => new(_app, _users, Parts.Supervisor, Parts.Survey, Starter, Parts.Options.Shape);
 
     public override IReadOnlyList<Palette> Palettes() =>
     [

@@ -14,6 +14,18 @@ public sealed class BankLessonSpecs(Classroom room) : IClassFixture<Classroom>
     public async Task Every_step_comes_true(string lesson) => await Play(await room.Lab("akka"), lesson);
 
     [Fact]
+    public async Task A_fresh_start_erases_the_journal_of_the_bank_and_no_other()
+    {
+        var lab = await room.Lab("akka");
+        var ofUser = Path.Combine(lab.Folder, LabFiles.Application, "stores.db");
+        await File.WriteAllTextAsync(ofUser, "kept");
+
+        await Play(lab, "akka-actors");
+
+        Assert.Equal("kept", await File.ReadAllTextAsync(ofUser));
+    }
+
+    [Fact]
     public async Task A_lesson_on_an_algorithm_is_refused() =>
         await Says(await room.Lab("akka"), "lesson start raft", "lab learn starts a lab that fits", exit: 1);
 }

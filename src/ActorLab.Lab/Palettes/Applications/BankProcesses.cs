@@ -8,7 +8,7 @@ namespace ActorLab.Lab;
 
 /// <summary>Carries out the commands of <c>bank</c> on the lab's processes.</summary>
 internal sealed class BankProcesses(
-    AppNodes app, LiveApp users, Supervisor supervisor, NodeSurvey survey, NodeStarter starter, DataFolder folder, LabShape shape)
+    AppNodes app, LiveApp users, Supervisor supervisor, NodeSurvey survey, NodeStarter starter, LabShape shape)
     : IBankHost
 {
     /// <summary>The key of the description's one counter of tickets.</summary>
@@ -45,7 +45,7 @@ internal sealed class BankProcesses(
         await Task.WhenAll(living.Select(node => supervisor.Kill(node.Name))).ConfigureAwait(false);
         if (erasesJournal)
         {
-            Array.ForEach(Directory.GetFiles(Path.Combine(folder.Root, LabFiles.Application), "*.db*"), File.Delete);
+            Array.ForEach(Directory.GetFiles(app.DataPath, "*.db*"), File.Delete);
             users.ForgetWrites();
         }
 
