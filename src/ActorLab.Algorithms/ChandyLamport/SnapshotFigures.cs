@@ -8,6 +8,7 @@ internal static class SnapshotFigures
 {
     private const int MaxCrossing = 4;
     private const int MaxOthers = 2;
+    private const int MaxMarkers = 12;
 
     public static Illustration Of(long money) =>
         Of(money, message => (message as BankMessage.Transfer)?.Amount, message => (message as BankMessage.Marker)?.Snapshot);
@@ -36,7 +37,7 @@ internal static class SnapshotFigures
         var end = markers.Max(sent => sent.ReceivedIn) ?? run.Turns.Count;
         List<PastMessage> shown =
         [
-            .. markers,
+            .. markers.Where(sent => markers.Count <= MaxMarkers || cut.Values.Contains(sent.ReceivedIn ?? -1)),
             .. transfers.Where(Crosses).Take(MaxCrossing),
             .. transfers.Where(sent => !Crosses(sent) && sent.SentIn <= end).TakeLast(cut.IsEmpty ? MaxCrossing : MaxOthers),
         ];
@@ -48,6 +49,7 @@ internal static class SnapshotFigures
         {
             _ when cut.Count < parts.Count => "The cut began too long ago to be drawn whole.",
             > MaxCrossing and var crossing => $"Only {MaxCrossing} of the {crossing} transfers that cross the cut are drawn.",
+            _ when markers.Count > MaxMarkers => "Dashed arrows are markers. Only those that made a node record are drawn.",
             _ => markers.Count > 0 ? "Dashed arrows are markers." : "",
         };
         return new Timeline("The cut", says, [.. accounts.Select(one => one.Node.Name)], spots)
