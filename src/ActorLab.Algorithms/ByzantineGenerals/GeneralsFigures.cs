@@ -13,7 +13,7 @@ internal static class GeneralsFigures
     {
         Facts = FactsOf,
         Card = CardOf,
-        Figures = run => Draw(run, statesRule: true),
+        Figures = Draw,
         Groups = Commander,
         Label = message => SaidIn(message) switch
         {
@@ -27,10 +27,6 @@ internal static class GeneralsFigures
             : state is not GeneralState.Loyal,
     };
 
-    /// <summary>For mutants, whose lieutenants may decide by another rule than the one that the figures state.</summary>
-    public static Scenario WithoutRule(Scenario scenario) =>
-        scenario with { Illustration = Illustration with { Figures = run => Draw(run, statesRule: false) } };
-
     private static GeneralsMessage? SaidIn(object message) => (message as CampMessage.Word)?.Said ?? message as GeneralsMessage;
 
     /// <summary>Nobody is outlined where several generals have given orders.</summary>
@@ -39,7 +35,7 @@ internal static class GeneralsFigures
             ? [new(new("commander", Ink.Purple), only.Role, [only.Node])]
             : [];
 
-    private static IEnumerable<Figure> Draw(RunSoFar run, bool statesRule)
+    private static IEnumerable<Figure> Draw(RunSoFar run)
     {
         var battle = run.Messages.Select(sent => sent.Message).OfType<CampMessage.Word>().LastOrDefault()?.Battle;
         var generals = battle is { } id
@@ -59,7 +55,7 @@ internal static class GeneralsFigures
             return [Opinions(generals, words)];
         }
 
-        var says = Verdict(generals, words, statesRule);
+        var says = Verdict(generals, words);
         Figure[] figures = [WhoToldWhom(says, generals, words), Majorities(says, generals, words)];
         return generals.Count <= MaxInRing ? figures : figures.Reverse();
     }
@@ -105,7 +101,7 @@ internal static class GeneralsFigures
             [["", .. headings, "decides"], .. rows]);
     }
 
-    private static string Verdict(Map<NodeId, GeneralState?> generals, List<Told> words, bool statesRule)
+    private static string Verdict(Map<NodeId, GeneralState?> generals, List<Told> words)
     {
         if (words is not [var first, ..])
         {
@@ -119,12 +115,7 @@ internal static class GeneralsFigures
                       select (general.Key, Decision: decision)).ToList();
         var order = (generals.Find(commander) as GeneralState.Loyal)?.Heard.Find(RelayPath.Of(commander));
         var deeds = string.Join(", ", obeyed.Select(one => $"{one.Key} obeys {one.Decision}"));
-        var rule = SaidIn(first.Sent.Message) switch
-        {
-            _ when !statesRule => "A message is dashed until it arrives.",
-            GeneralsMessage.Signed => "A lieutenant obeys the one order with good signatures; with none or several, he retreats.",
-            _ => "A lieutenant obeys the majority of what he hears. Silence counts as retreat, and so does a tie.",
-        };
+        var rule = SaidIn(first.Sent.Message) is GeneralsMessage.Signed ? DecisionRules.Signed : DecisionRules.Oral;
         if (generals.Values.OfType<GeneralState.Loyal>()
             .Any(loyal => loyal.Heard.Keys.Concat(loyal.Signed.Values).Any(path => path.Count > 2)))
         {

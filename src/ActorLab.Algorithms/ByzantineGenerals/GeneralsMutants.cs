@@ -42,7 +42,7 @@ public static class GeneralsMutants
     private static Mutant OneCommander<T>(Func<Council, T> loyal, string givesUp, params Seq<string> breaks)
         where T : General =>
         Mutant.Of<T>(GeneralsScenario.Family, givesUp, breaks, given =>
-            GeneralsFigures.WithoutRule(GeneralsScenario.Of(GeneralsScenario.OneCommander(given), loyal)));
+            DecisionRules.Unstated(GeneralsScenario.Of(GeneralsScenario.OneCommander(given), loyal)));
 
     private static Mutant AllOpinions<T>(Func<Council, T> loyal, string givesUp, params Seq<string> breaks)
         where T : General =>

@@ -21,7 +21,7 @@ public static class SignedMutants
         where T : SignedGeneral =>
         Mutant.Of<T>(
             SignedScenario.Family, givesUp, [breaks],
-            given => GeneralsFigures.WithoutRule(SignedScenario.Of(
+            given => DecisionRules.Unstated(SignedScenario.Of(
                 SignedScenario.OptionsOf(given), given.IsOn("forge"), (council, keys, own) => loyal(council, keys, own))));
 
     private sealed class BelievesAnySignature(Council council, PublicKeys keys, Signer own) : SignedGeneral(council, keys, own)

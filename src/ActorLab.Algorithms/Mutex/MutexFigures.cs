@@ -38,7 +38,7 @@ internal static class MutexFigures
         select new ActorGroup(new($"locked for {members.Key}", Ink.Blue), MutexProcess.RoleName, [.. members]);
 
     private static Seq<(string, Box)> FieldsOf(MutexDisk disk) => disk.Requests is LamportDatabase known
-        ? [("clock", $"{known.Clock}"), ("queue", Cards.List(known.WholeQueue()))]
+        ? [("clock", $"{known.Clock}"), ("queue", Cards.List(LamportQueue.Of(known)))]
         : [("request", Cards.OrNothing(disk.Phase == Phase.Outside ? null : disk.Requests.Number()))];
 
     private static Graph Waits(RunSoFar run)

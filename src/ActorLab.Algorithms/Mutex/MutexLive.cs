@@ -33,7 +33,7 @@ internal static class MutexLive
 
     private static StateRow QueueOf(Database known) => known switch
     {
-        LamportDatabase lamport => Requests("queue", lamport.WholeQueue()),
+        LamportDatabase lamport => Requests("queue", LamportQueue.Of(lamport)),
         MaekawaDatabase maekawa => Requests("locked for", maekawa.LockedFor is { } holder ? maekawa.Queue.Prepend(holder) : []),
         _ => Nodes("defers", known.Defers()),
     };

@@ -14,8 +14,6 @@ public sealed record MutexVariant(string Name, Func<MutexOptions, MutexProcess> 
     /// <summary>Whether the algorithm relies on links that keep order.</summary>
     public bool NeedsFifo { get; init; }
 
-    internal StageLayout Layout { get; init; }
-
     /// <summary>For a cluster: processes with reliable links and no workload.</summary>
     public Scenario OnNodes(Set<NodeId> nodes) => Of(nodes, Process).OverReliableLinks();
 
@@ -61,7 +59,7 @@ public sealed record MutexVariant(string Name, Func<MutexOptions, MutexProcess> 
         return new Scenario
         {
             Name = Name,
-            Illustration = MutexFigures.Illustration with { Layout = Layout },
+            Illustration = MutexFigures.Illustration with { Layout = Name == LamportScenario.Name ? StageLayout.Rows : default },
             Placements =
             [
                 new Placement(counter, RoleBinding.Of(new Counter(nodes))),

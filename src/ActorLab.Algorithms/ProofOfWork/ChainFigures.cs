@@ -7,14 +7,11 @@ namespace ActorLab.Algorithms.Nakamoto;
 /// <summary>The tree of blocks, with their miners and payments.</summary>
 internal static class ChainFigures
 {
-    private const string Rule = "Miners that have not heard of each other's blocks build rival branches, and each follows the one with "
-        + "the most work that it knows.";
-
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
         Card = CardOf,
-        Figures = run => Draw(run, Rule),
+        Figures = run => [BlockFigure.Of<MinerState, Block>(run, BranchRule.Text, state => state.Tree, BoxOf)],
         Label = message => message switch
         {
             ChainMessage.NewPayments(var payments) => InWords(payments),
@@ -24,15 +21,6 @@ internal static class ChainFigures
             _ => null,
         },
     };
-
-    /// <summary>A run of one block has no tree to show, so its cards take the whole stage.</summary>
-    public static Illustration OfOneBlock { get; } = Illustration with { Layout = StageLayout.Rows };
-
-    /// <summary>For mutants, which may not follow the rule that the figure states.</summary>
-    public static Scenario WithoutRule(Scenario scenario) =>
-        scenario with { Illustration = scenario.Illustration with { Figures = run => Draw(run, "") } };
-
-    private static Figure[] Draw(RunSoFar run, string rule) => [BlockFigure.Of<MinerState, Block>(run, rule, state => state.Tree, BoxOf)];
 
     private static Box BoxOf(MinerState state, TreeNode<Block> block)
     {

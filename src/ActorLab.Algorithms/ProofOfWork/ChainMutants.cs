@@ -37,7 +37,7 @@ public static class ChainMutants
     private static Mutant OfMiner<T>(string givesUp, string breaks, Func<MinerSetup, T> miner)
         where T : Miner =>
         Mutant.Of<T>(ChainScenario.Family, givesUp, [breaks], given =>
-            ChainFigures.WithoutRule(ChainScenario.With(given, right => right with { NewMiner = miner }))) with
+            BranchRule.Unstated(ChainScenario.With(given, right => right with { NewMiner = miner }))) with
         {
             Check = new("payments=1"),
             Simulate = new("", Cuts),

@@ -77,7 +77,8 @@ public sealed record ChainScenario(Set<NodeId> Nodes, Difficulty Difficulty)
         Seq<Property> witnesses = blocks < 3 ? [] : payments < 2 ? [ChainProperties.Reorganises] : [ChainProperties.Reorganises, ChainProperties.LosesAPayment];
         return scenario with
         {
-            Illustration = blocks == 1 ? ChainFigures.OfOneBlock : scenario.Illustration,
+            // One block makes no tree, so the cards take the whole stage.
+            Illustration = blocks == 1 ? scenario.Illustration with { Layout = Core.Figures.StageLayout.Rows } : scenario.Illustration,
             Workload =
             [
                 .. Enumerable.Range(0, payments).Select(i => new PlannedOperation(

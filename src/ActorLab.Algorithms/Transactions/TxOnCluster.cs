@@ -14,7 +14,7 @@ internal static class TxOnCluster
         TxScenario.Name, TxScenario.Summary, request => TxScenario.Sharded(request.Nodes.ToSet(), request.Parameters.FindOr(Ranges.Name, Ranges.Default)))
     {
         IsSharded = true,
-        BuildUnsharded = request => TxScenario.Unsharded(request.Nodes.ToSet(), request.Parameters.FindOr(Ranges.Name, Ranges.Default)),
+        BuildUnsharded = request => Unsharded(request.Nodes.ToSet(), request.Parameters.FindOr(Ranges.Name, Ranges.Default)),
         FirstCommand = "tx bank",
         Parameters = [Ranges],
         Operations = TxOperations.All,
@@ -41,6 +41,21 @@ internal static class TxOnCluster
         { Parts: [var part, ..] } => SafeText.Shorten($"{part.Statement}", 40),
         _ => TxCoordinator.CommitWait,
     };
+
+    /// <summary>The last node has the journal that a cluster keeps in its shared database.</summary>
+    private static Scenario Unsharded(Set<NodeId> nodes, int ranges)
+    {
+        var coordinator = RoleBinding.Of(new TxCoordinator(KeySpan.Split(ranges)));
+        var scenario = new Scenario
+        {
+            Name = TxScenario.Name,
+            Illustration = TxFigures.Illustration,
+            Placements = [.. nodes.Select(node => new Placement(new Address(node, CommitPlaces.CoordinatorRole), coordinator))],
+            Observers = [TxProperties.Ledger],
+            Properties = TxProperties.All,
+        };
+        return scenario.WithEntities(KeyRange.Kind, new KeyRange(nodes), nodes.Last());
+    }
 
     private static Seq<Fact> InspectRanges(object state) => Table("ranges", Residents(state).Select(range => new JsonObject
     {

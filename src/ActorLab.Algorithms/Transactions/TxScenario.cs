@@ -53,10 +53,6 @@ public static class TxScenario
         };
     }
 
-    /// <summary>The last node has the journal that a cluster keeps in its shared database.</summary>
-    internal static Scenario Unsharded(Set<NodeId> nodes, int ranges) =>
-        Coordinators(nodes, new TxCoordinator(KeySpan.Split(ranges))).WithEntities(KeyRange.Kind, new KeyRange(nodes), nodes.Last());
-
     internal static Scenario With(ScenarioArguments given, Func<Map<string, KeySpan>, TxCoordinator>? coordinator = null, Func<Set<NodeId>, KeyRange>? range = null)
     {
         var (nodes, ranges, level, timeouts) = (NodeId.Range(given["nodes"]), KeySpan.Split(given["ranges"]), (TxLevel)given["level"], given["timeouts"]);

@@ -8,6 +8,17 @@ namespace ActorLab.Cluster.Crdt;
 /// <param name="showsBookkeeping">Whether to show what a merge needs besides the value: entries, tags and timestamps.</param>
 internal sealed class CrdtCards(CrdtType type, bool showsBookkeeping = true)
 {
+    public static Illustration IllustrationOf(ScenarioArguments given, bool showsBookkeeping = true)
+    {
+        var cards = new CrdtCards((CrdtType)given["type"], showsBookkeeping);
+        return CrdtFigures.Illustration with
+        {
+            Card = cards.CardOf,
+            Layout = given["replicas"] == 2 ? StageLayout.Rows : StageLayout.Automatic,
+            Label = cards.LabelOf,
+        };
+    }
+
     public static string DotsOf(Map<NodeId, long> dots) => string.Join(' ', dots.Select(dot => $"{dot.Key}:{dot.Value}"));
 
     public ActorCard? CardOf(object state)

@@ -13,18 +13,7 @@ internal static class CrdtFigures
     private const string WriteRule = "the later write wins";
     private const string SeenRule = "what either side has seen";
 
-    public static Illustration Of(ScenarioArguments given, bool showsBookkeeping = true)
-    {
-        var cards = new CrdtCards((CrdtType)given["type"], showsBookkeeping);
-        return new Illustration
-        {
-            Facts = FactsOf,
-            Card = cards.CardOf,
-            Layout = given["replicas"] == 2 ? StageLayout.Rows : StageLayout.Automatic,
-            Figures = run => [LastMerge(run), Replicas(run)],
-            Label = cards.LabelOf,
-        };
-    }
+    public static Illustration Illustration { get; } = new() { Facts = FactsOf, Figures = run => [LastMerge(run), Replicas(run)] };
 
     private static Grid Replicas(RunSoFar run)
     {

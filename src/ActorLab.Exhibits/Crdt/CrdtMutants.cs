@@ -42,7 +42,7 @@ public static class CrdtMutants
         where T : Gossiper =>
         CrdtScenario.With(given, make) with
         {
-            Illustration = CrdtFigures.Of(given, showsBookkeeping: !typeof(T).IsSubclassOf(typeof(Naive))),
+            Illustration = CrdtCards.IllustrationOf(given, showsBookkeeping: !typeof(T).IsSubclassOf(typeof(Naive))),
         };
 
     /// <summary>Its mistake can be seen from the values alone, so the stage shows only those.</summary>

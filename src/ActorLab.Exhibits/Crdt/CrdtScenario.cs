@@ -60,7 +60,7 @@ public static class CrdtScenario
         return new Scenario
         {
             Name = Name,
-            Illustration = CrdtFigures.Of(given),
+            Illustration = CrdtCards.IllustrationOf(given),
             Placements = [.. nodes.Select(node => new Placement(Gossiper.At(node), gossiper))],
             Workload = workload,
             Observers = [CrdtObserver.Updates],

@@ -16,9 +16,6 @@ public sealed partial record LamportDatabase(long Clock, Stamp? Ours, Set<Stamp>
     public override Set<NodeId> WaitsFor() => Unheard.Union(Queue.Where(request => request < Ours).Select(request => request.Node));
 
     public override Set<NodeId> Defers() => Queue.Where(request => request > Ours).Select(request => request.Node).ToSet();
-
-    /// <summary>The queue with its own request.</summary>
-    internal Set<Stamp> WholeQueue() => Ours is { } ours ? Queue.Add(ours) : Queue;
 }
 
 /// <summary>
@@ -74,7 +71,7 @@ public class Lamport(MutexOptions options) : MutexProcess(options, new LamportDa
     }
 
     /// <summary>IR2: the clock moves past every timestamp it sees. Any later message counts for rule 5, not only an ACK.</summary>
-    private protected virtual LamportDatabase Witness(LamportDatabase known, NodeId sender, long time) => known with
+    private static LamportDatabase Witness(LamportDatabase known, NodeId sender, long time) => known with
     {
         Clock = Math.Max(known.Clock, time) + 1,
         Unheard = time > known.Number() ? known.Unheard.Remove(sender) : known.Unheard,

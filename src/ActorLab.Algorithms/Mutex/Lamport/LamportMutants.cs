@@ -18,6 +18,9 @@ internal static class LamportMutants
         Of(
             options => new CountsAlone(options), "A clock moves past every timestamp that it receives (IR2).",
             MutualExclusion, RequestsInOrder, NoIncrementIsLost),
+        Of(
+            options => new IgnoresTies(options), "Names order the requests that have equal timestamps.",
+            MutualExclusion, RequestsInOrder, NoIncrementIsLost),
     ];
 
     private static Mutant Of<T>(Func<MutexOptions, T> process, string givesUp, params Seq<string> breaks)
@@ -35,19 +38,32 @@ internal static class LamportMutants
     }
 
     /// <summary>Its timestamps cannot show that a message is later than a request, so it waits for the ACK itself.</summary>
-    private sealed class CountsAlone(MutexOptions options) : Lamport(options)
+    private class CountsAlone(MutexOptions options) : Lamport(options)
     {
         protected override MutexState Hear(MutexState state, NodeId sender, MutexMessage message, Turn<MutexMessage> turn)
         {
-            if (message is MutexMessage.Ack && state.Disk.Requests is LamportDatabase known)
+            var known = (LamportDatabase)state.Disk.Requests;
+            if (message is MutexMessage.Request)
             {
-                state = state.With(known with { Unheard = known.Unheard.Remove(sender) });
+                turn.Tell(At(sender), new MutexMessage.Ack(known.Clock));
             }
 
-            return base.Hear(state, sender, message, turn);
+            var after = message switch
+            {
+                MutexMessage.Request(var time) => known with { Queue = known.Queue.Add(new Stamp(time, sender)) },
+                MutexMessage.Ack => known with { Unheard = known.Unheard.Remove(sender) },
+                MutexMessage.Release => Dequeue(known, sender),
+                _ => known,
+            };
+            return state.Disk.Phase == Phase.Waiting && MayEnter(after) ? Enter(state.With(after), turn) : state.With(after);
         }
+    }
 
-        private protected override LamportDatabase Witness(LamportDatabase known, NodeId sender, long time) => known;
+    /// <summary>An attempt of the lesson that comes before the clock's rule, and so lacks that too.</summary>
+    private sealed class IgnoresTies(MutexOptions options) : CountsAlone(options)
+    {
+        protected override bool MayEnter(LamportDatabase known) =>
+            known.Unheard.IsEmpty && known.Queue.All(request => request.Time >= known.Number());
     }
 
     private sealed class KeepsReleasedRequests(MutexOptions options) : Lamport(options)

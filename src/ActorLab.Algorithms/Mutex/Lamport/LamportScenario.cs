@@ -1,5 +1,4 @@
 using ActorLab.Core;
-using ActorLab.Core.Figures;
 
 namespace ActorLab.Algorithms.Mutex;
 
@@ -11,7 +10,6 @@ public static class LamportScenario
         [MutexProperties.Contention("A Request Is Queued", "A request waits behind an earlier one."), MutexProperties.TieIsBroken])
     {
         NeedsFifo = true,
-        Layout = StageLayout.Rows,
     };
 
     public static readonly ScenarioFamily Family = Variant.Family(
