@@ -59,7 +59,7 @@ public sealed record MutexVariant(string Name, Func<MutexOptions, MutexProcess> 
         return new Scenario
         {
             Name = Name,
-            Illustration = MutexFigures.Illustration with { Layout = Name == LamportScenario.Name ? StageLayout.Rows : default },
+            Illustration = MutexFigures.Illustration with { Layout = Name == "lamport" ? StageLayout.Rows : default },
             Placements =
             [
                 new Placement(counter, RoleBinding.Of(new Counter(nodes))),
