@@ -39,6 +39,10 @@ class Tour {
     this.element.side.append(this.#panel);
     this.#stage.controls.before(this.#evidence.element);
     this.#stage.controls.append(this.#evidence.opener);
+    // The second half of a double click on "Next" would give away the next question.
+    this.#panel.addEventListener("click", event => {
+      if (event.detail > 1 && this.#lesson.phase === "predict") event.stopPropagation();
+    }, { capture: true });
   }
 
   get #lesson() {
@@ -50,11 +54,12 @@ class Tour {
     const answers = readProgress().lessons[this.name]?.answers ?? [];
     const run = this.#run;
     return this.#act(async () => {
-      for (const [place, answer] of answers.slice(0, run.latest.steps - 1).entries()) {
+      for (const [place, answer] of answers.slice(0, run.latest.steps).entries()) {
         this.#draw(run.latest, "waiting");
         put(this.#status, `Returning to where you were: step ${place + 1} of ${answers.length}…`);
         await run.run(answer);
-        await run.advance();
+        if (run.latest.number < run.latest.steps) await run.advance();
+        this.#place = run.states.length - 1;
       }
       await this.#enter(run.states.length - 1);
     });
@@ -86,9 +91,11 @@ class Tour {
   /** @param {number} place A step that asks nothing of the reader runs at once. */
   async #enter(place) {
     this.#place = place;
+    const action = this.#actions;
     const { phase, challenge, say } = this.#lesson;
     this.#draw(this.#lesson, "waiting");
     await this.#stage.show(this.#lesson, false);
+    if (action !== this.#actions) return;
     if (phase === "ready" && !challenge) await this.#runStep(null, say.length * READING_MS_PER_LETTER);
   }
 
@@ -99,6 +106,7 @@ class Tour {
     this.#draw(running, "waiting");
     this.#run.onProgress = text => put(this.#status, text);
     await this.#run.run(answer);
+    if (answer !== null) this.#keep();
     this.#draw(running, "playing");
     await this.#stage.show(this.#lesson, true, delay);
   }
@@ -116,15 +124,18 @@ class Tour {
     this.close();
     this.#stage.backend.forget();
     this.#run = new LessonRun(this.#file);
-    this.#keep();
+    this.#keep(true);
     return this.#enter(0);
   }
 
-  #keep() {
+  /** The answers to later steps stay, since the reader may have interrupted the return to them. */
+  #keep(startsOver = false) {
     const hasEnded = this.#run.latest.phase === "finished";
-    const answers = hasEnded ? [] : this.#run.states.slice(0, -1).map(state => state.answer ?? null);
+    const given = this.#run.states.filter(({ phase }) => phase === "seen" || phase === "missed").map(state => state.answer ?? null);
     keepProgress(progress => {
-      progress.lessons[this.name] = { answers, isFinished: hasEnded || progress.lessons[this.name]?.isFinished };
+      const kept = progress.lessons[this.name];
+      const answers = hasEnded || startsOver ? [] : [...given, ...kept?.answers?.slice(given.length) ?? []];
+      progress.lessons[this.name] = { answers, isFinished: hasEnded || kept?.isFinished };
       progress.lastLesson = this.name;
     });
   }

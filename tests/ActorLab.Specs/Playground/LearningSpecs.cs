@@ -1,5 +1,6 @@
 using ActorLab.Lab;
 using ActorLab.Specs.Live;
+using Microsoft.Playwright;
 
 namespace ActorLab.Specs.Playground;
 
@@ -13,6 +14,7 @@ public sealed class LearningSpecs
         await using var site = await ServedSite.Start();
         var page = await site.Open("#lesson/nothing");
         await page.Shows("page-notice", "no lesson called");
+        await page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.NoPreference });
         await page.Visit("#lesson/paxos");
         await page.Shows(".tour:has([data-phase=playing]) .flight");
         await page.TourUntil(".lesson:has(.challenge):has-text('Chosen twice')");
