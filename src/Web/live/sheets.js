@@ -58,7 +58,7 @@ export function confirmFreshStart(lab) {
     if (await lab.commands.run("scenario", "stop", { name })) lab.commands.run("scenario", "start", { name, set, fresh: true });
   }
   openSheet(`Start ${name} afresh?`,
-    make("p", {}, "The judge needs to see a run from its beginning. ",
+    make("p", {}, "A run can be checked only from its beginning. ",
       `This restarts ${name} with empty disks: the data that it holds now will be gone.`),
     make("div", { class: "buttons" }, closingButton("Keep the data"), closingButton("Discard the data and restart", restart, { class: "bad" })));
 }

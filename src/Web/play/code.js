@@ -79,7 +79,7 @@ export class RunCode extends HTMLElement {
     this.opener.ariaPressed = String(isShown);
     if (!isShown || !await this.#sources.load().catch(error => this.#backend.notice.tell(error))) return;
     if (this.#work?.isChanged) put(this.#status, "This code has changes. They run when you press Run.");
-    else if (!this.#grader.hidden) put(this.#status, "The task is in README.md, in the list of files. Grade judges your solution.");
+    else if (!this.#grader.hidden) put(this.#status, "The task is in README.md, in the list of files. Grade checks your solution.");
     else this.#markLines();
   }
 

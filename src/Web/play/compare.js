@@ -48,7 +48,7 @@ const methodOf = ({ runs, seconds }) => [
     + `not decided after ${seconds} simulated seconds. “Unsafe” means that a property of the protocol was violated.`,
   ...COLUMNS.map(fault => `${FAULTS[fault].label}: ${FAULTS[fault].method}`),
   "“Survives” and “Nodes” are the theory's claims. One run can refute such a claim, but no number of runs proves it. "
-    + "“Not run” means that the lab has no liar for that protocol, or that a smaller cluster would test no bound.",
+    + "“Not run” means that the lab has no traitor for that protocol, or that a smaller cluster would test no bound.",
 ];
 
 /** @param {Table} table */

@@ -27,7 +27,7 @@ export const FAULTS = {
       + "Ben-Or and the generals have no such answers, so there it begins at the start.",
   },
   liar: { label: "A node lies", method: "one node is a traitor. In Raft, Multi-Paxos and PBFT it is the leader." },
-  fewer: { label: "One node too few", method: "one crash, or one liar if it survives liars, in a cluster that is one node below its bound." },
+  fewer: { label: "One node too few", method: "one crash, or one traitor if it tolerates any, in a cluster one node below its bound." },
 };
 
 /** @type {Record<string, {label: string, tone: string, clause: string}>} */

@@ -55,9 +55,9 @@ export class RunVerdict extends HTMLElement {
     say(this.#line, `${SIGNS[standing]} ${headlineOf(gravest, time)}`);
     this.#showFindings(verdicts);
     if (!this.#details.open) return;
-    const judged = { broken: `Broken at ${time}.`, holds: `Judged up to ${time}.` }[standing] ?? "";
+    const judged = { broken: `Broken at ${time}.`, holds: `Checked up to ${time}.` }[standing] ?? "";
     const lag = scenario?.stage ? " A step counts once its disk is written." : "";
-    say(this.#judged, scenario?.verdicts?.length === 0 ? "It has no properties that can be judged here." : judged + lag);
+    say(this.#judged, scenario?.verdicts?.length === 0 ? "It has no properties that can be checked here." : judged + lag);
     update(this.#properties, verdicts.map(verdict => ({ ...verdict, at: 0 })), () => verdicts.map(entryOf));
   }
 
