@@ -12,7 +12,7 @@ internal static class GeneralsOnCluster
 
     public static ClusterForm Form { get; } = new(
         Name,
-        "Byzantine generals: one gives an order, some betray it, and what the loyal ones do is judged (IC1 and IC2).",
+        "Byzantine generals: one gives an order, some betray it, and what the loyal ones do is checked (IC1 and IC2).",
         request => CampProperties.Counting(CampScenario.OnNodes(request.Nodes.Count, RoundOf(request))) with { Name = Name })
     {
         Live = GeneralsLive.Form,

@@ -43,7 +43,7 @@ public static class GeneralsScenario
         new ScenarioParameter("m", "how often they pass on what they heard: OM(m)", 1, 0, 3),
         new ScenarioParameter("traitors", "how many of them are traitors", 1, 0, 4),
         ScenarioParameter.Switch("silence", "traitors may also say nothing, which counts as retreat"),
-        ScenarioParameter.Switch("faces", "a traitor tells each general one story throughout"),
+        ScenarioParameter.Switch("faces", "a traitor tells each general the same throughout"),
     ];
 
     /// <summary>The problem of the paper: one general commands.</summary>

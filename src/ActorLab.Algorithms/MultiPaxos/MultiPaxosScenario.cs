@@ -39,7 +39,7 @@ public static class MultiPaxosScenario
             new ScenarioParameter("drops", "messages that may be lost", 0, 0, 1_000),
             new ScenarioParameter("duplicates", "messages that may arrive twice", 0, 0, 1_000),
             new ScenarioParameter(
-                "ballots", "the checker explores no worlds beyond this round of ballots; 0 for no bound", 0, 0, 1_000),
+                "ballots", "the checker explores no states beyond this round of ballots; 0 for no bound", 0, 0, 1_000),
             new ScenarioParameter(
                 "beats", "nor with more rounds of questions to the acceptors; -1 for no bound", -1, -1, 1_000),
             ScenarioParameter.Switch("hurry", "leader timeouts so short that delays often exceed them"),

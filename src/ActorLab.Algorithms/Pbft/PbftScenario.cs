@@ -38,7 +38,7 @@ public static class PbftScenario
             new("requests", "requests in the workload", 1, 1, 100),
             new("views", "without clients: how many view changes may happen", 0, 0, 3),
             ScenarioParameter.Switch("finish", "the checker explores the phases of the last view too; off: only its start", isOn: true),
-            ScenarioParameter.Switch("reduce", "the checker delivers votes only when they count, to one replica at a time, and judges only safety"),
+            ScenarioParameter.Switch("reduce", "the checker delivers votes only when they count, to one replica at a time, and checks only safety"),
         ],
         given => With(given, PbftRoles.Right))
     {

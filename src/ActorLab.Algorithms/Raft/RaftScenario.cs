@@ -20,7 +20,7 @@ public static class RaftScenario
             new ScenarioParameter("crashes", "crashes that may happen", 0, 0, 100),
             new ScenarioParameter("drops", "messages that may be lost", 0, 0, 1_000),
             new ScenarioParameter("duplicates", "messages that may arrive twice", 0, 0, 1_000),
-            new ScenarioParameter("terms", "the checker explores no worlds beyond this term; 0 for no bound", 0, 0, 1_000),
+            new ScenarioParameter("terms", "the checker explores no states beyond this term; 0 for no bound", 0, 0, 1_000),
             new ScenarioParameter("rounds", "nor with more rounds of heartbeats in a term; -1 for no bound", -1, -1, 1_000),
             ScenarioParameter.Switch("clients", "a client on each node; off: operations come to the servers from outside", isOn: true),
             ScenarioParameter.Switch("hurry", "timeouts that delays often exceed, and one entry in a message"),

@@ -17,7 +17,7 @@ public static class PaxosDuel
         "Paxos without timers: proposers outbid each other forever, unless one is distinguished.",
         [
             new ScenarioParameter("proposers", "how many proposers", 2, 1, 3),
-            new ScenarioParameter("acceptors", "how many acceptors; a duel over more than 1 has infinitely many worlds", 1, 1, 5),
+            new ScenarioParameter("acceptors", "how many acceptors; a duel over more than 1 has infinitely many states", 1, 1, 5),
             new ScenarioParameter(
                 "distinguished",
                 "1: n1 retries when its number is too low, and the others may fail at any time; 0: all retry", 0, 0, 1),

@@ -17,7 +17,7 @@ public static class TerminationScenario
             new ScenarioParameter("tasks", "what the first one has to do at the start", 3, 0, 1_000),
             new ScenarioParameter(
                 "more", "tasks added after the first detect request, which is then repeated; 0: one request", 0, 0, 1_000),
-            new ScenarioParameter("looks", "the checker explores no worlds with more snapshots; 0 for no bound", 2, 0, 100),
+            new ScenarioParameter("looks", "the checker explores no states with more snapshots; 0 for no bound", 2, 0, 100),
             ScenarioParameter.Switch("fifo", "channels keep order, as the paper assumes; off: they do not", isOn: true),
             ScenarioParameter.Switch("lossy", "messages are lost, repeated and reordered, and roles use reliable links"),
         ],

@@ -137,7 +137,7 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     {
         if (request.UpgradeFrom is not null)
         {
-            throw new BadInput("An upgrade runs only from a seed: leave --on-cluster out.");
+            throw new BadInput("An upgrade runs only in simulation: leave --on-cluster out.");
         }
 
         var application = await Of(request, nodes, progress, stopped).ConfigureAwait(false);

@@ -102,7 +102,7 @@ internal sealed class DescriptionText(Draft draft, Survey survey, string file)
     {
         if (Kept.Count > 0)
         {
-            yield return "// The arguments are made up. Any answer counts, also a 404: these keep the application busy, and judge no data.";
+            yield return "// The arguments are made up. Any answer counts, also a 404: these keep the application busy, and check no data.";
         }
 
         foreach (var (program, guess) in Kept)

@@ -86,7 +86,7 @@ internal sealed partial class SeedSearch
         }
 
         var seed = first.Seed;
-        view.Remark($"seed {seed} fails; running it again, for its story");
+        view.Remark($"seed {seed} fails; running it again, for its trace");
         var confirmed = await Confirm(_failures.GetValueOrDefault(seed) ?? new(first), Reported(seed)).ConfigureAwait(false);
         if (confirmed.Record.Verdict == RunVerdict.Broken)
         {

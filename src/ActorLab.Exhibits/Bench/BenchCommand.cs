@@ -9,7 +9,7 @@ internal static class BenchCommand
 {
     public static Command Build(AlgorithmSet algorithms, StartLab start)
     {
-        var command = new Command("bench", "Benchmark a temporary lab, the model checker, the simulator or the judge. Close other programs first.");
+        var command = new Command("bench", "Benchmark a temporary lab, the model checker, the simulator or lab judge. Close other programs first.");
         command.Subcommands.Add(Raft(start));
         command.Subcommands.Add(Failover(start));
         command.Subcommands.Add(Endurance(start));
@@ -137,9 +137,9 @@ internal static class BenchCommand
     {
         var rounds = Switches.Number("--rounds", "How many rounds", 3, 1, 100);
         var threads = Switches.Number("--threads", "How many threads are compared with one", Math.Clamp(Environment.ProcessorCount, 2, 16), 2, 64);
-        var managers = Switches.Number("--rms", "Resource managers of two-phase commit; 9 make ten million worlds", 9, 3, 11);
-        var large = Switches.Flag("--large", "Instead, one exploration of a hundred million worlds in 8 GiB");
-        return Build("check", "Worlds a second, bytes a world, and the gain from more threads.", [rounds, threads, managers, large], (parsed, stopped) =>
+        var managers = Switches.Number("--rms", "Resource managers of two-phase commit; 9 make ten million states", 9, 3, 11);
+        var large = Switches.Flag("--large", "Instead, one exploration of a hundred million states in 8 GiB");
+        return Build("check", "States a second, bytes a state, and the gain from more threads.", [rounds, threads, managers, large], (parsed, stopped) =>
             Task.FromResult(parsed.GetRequiredValue(large)
                 ? CheckBench.Large(algorithms, parsed.GetRequiredValue(threads), Renderer(), stopped)
                 : CheckBench.Run(
@@ -162,8 +162,8 @@ internal static class BenchCommand
     {
         var rounds = Switches.Number("--rounds", "How many rounds", 9, 1, 100);
         var operations = Switches.Number("--operations", "Operations or transactions in a history", 10_000, 10, 1_000_000);
-        var only = Switches.Choice("--only", "Which judges to measure; both is the first two", "both", "linearizable", "isolation", "both", "plain");
-        return Build("judge", "How long it takes to judge histories: linearizability, isolation, and the plain judges.", [rounds, operations, only], (parsed, stopped) =>
+        var only = Switches.Choice("--only", "Which checkers to measure; both is the first two", "both", "linearizable", "isolation", "both", "plain");
+        return Build("judge", "How long it takes to check histories: linearizability, isolation, sets and the rest.", [rounds, operations, only], (parsed, stopped) =>
         {
             if (parsed.GetRequiredValue(only) is "linearizable" or "both")
             {

@@ -11,14 +11,14 @@ internal sealed class CapExperiment : IExperiment
 
     private readonly Option<int> _nodes = ExperimentLab.NodesSwitch(5);
     private readonly Option<int?> _replicas = Switches.NumberIfGiven("--replicas", "N of the quorum store; fewer than all nodes adds a sloppy quorum", 2, 9);
-    private readonly Option<int> _seconds = Switches.Number("--seconds", "How long the cut is measured, and the recovery after it", 10, 4, 120);
+    private readonly Option<int> _seconds = Switches.Number("--seconds", "How long to measure the partition, and the recovery", 10, 4, 120);
     private readonly Option<int> _rate = Switches.Number("--rate", "Updates a second for each store", 10, 2, 100);
     private readonly Option<int> _seed = Switches.Number("--seed", "Decides which node gets which update", 1, 0, int.MaxValue);
     private readonly Option<bool> _live = ExperimentLab.LiveSwitch();
 
     public string Name => "cap";
 
-    public string Question => "What does each store give up while the network is cut?";
+    public string Question => "What does each store give up during a partition?";
 
     public IEnumerable<Option> Options => [_nodes, _replicas, _seconds, _rate, _seed, _live];
 

@@ -26,11 +26,11 @@ internal sealed class ResolverExperiment : IExperiment
     };
 
     private readonly Option<string> _strategy = Switches.Choice("--strategy", "Which strategy", All, [All, .. Strategies]);
-    private readonly Option<string> _cut = Switches.Choice("--cut", "Which cut", All, [All, .. Cuts.Keys]);
+    private readonly Option<string> _cut = Switches.Choice("--cut", "Which partition", All, [All, .. Cuts.Keys]);
 
     public string Name => "resolver";
 
-    public string Question => "Which nodes survive a cut under each strategy of Akka's split-brain resolver?";
+    public string Question => "Which nodes survive a partition under each strategy of Akka's split-brain resolver?";
 
     public IEnumerable<Option> Options => [_strategy, _cut];
 

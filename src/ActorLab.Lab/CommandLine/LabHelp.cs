@@ -12,7 +12,7 @@ internal static class LabHelp
           lab learn raft                          a guided lesson; lab learn lists them
 
         Find the bug in your own Akka.NET cluster:
-          lab simulate --app src/MyShop --for 5m  storms from seeds; a failure ends at your line
+          lab simulate --app src/MyShop --for 5m  deterministic simulation testing
           lab simulate --tests tests/MyShop.Tests which of your tests are flaky, and why
 
         Commands:
@@ -24,16 +24,16 @@ internal static class LabHelp
           play                                    serve the playground
           learn                                   take a guided lesson
           check                                   explore every reachable state
-          describe                                write a first description of your application
-          simulate                                run from seeds, in virtual time, under faults
-          test                                    run real processes under faults, and judge them
+          describe                                generate a first test of your application
+          simulate                                run a deterministic simulation under faults
+          test                                    run real processes under faults, and check them
           maelstrom                               test a program in any language
           glomers                                 take the Gossip Glomers challenges
           replay                                  run a failure again
           replay-game                             play token games for snapshots
           mutants                                 break algorithms on purpose
           diagram                                 draw a run
-          judge                                   judge a recorded history
+          judge                                   check a recorded history
           grade                                   grade an exercise
           bench                                   measure the lab
           experiment                              run a measurement that an algorithm brings

@@ -11,7 +11,7 @@ internal static class UserUp
     {
         if (request.Options.Availability is not null)
         {
-            throw new BadInput("--availability judges a whole run, so it is for lab test --bin: leave it out.");
+            throw new BadInput("--availability checks a whole run, so it is for lab test --bin: leave it out.");
         }
 
         options = options with { Shape = options.Shape with { Store = LabShape.Files } };

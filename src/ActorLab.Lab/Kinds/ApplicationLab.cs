@@ -125,7 +125,7 @@ internal sealed class ApplicationLab : AkkaLab
         using var nodes = RunNodes();
         await AppWorkload.WarmUp(_app.Application.WithFirstNodes(started), nodes, stopped).ConfigureAwait(false);
         Live.Loads.Set(_users.Plan, LiveApp.UsualRate);
-        view.Line($"Customers send {LiveApp.UsualRate} requests a second: live verdict judges them, and live load akka 0 stops them.");
+        view.Line($"Customers send {LiveApp.UsualRate} requests a second: live verdict checks them, and live load akka 0 stops them.");
     }
 
     private static void ShowOverrides(ILaunchView view, AgentReports reports)

@@ -18,7 +18,7 @@ internal static class MaelstromCommand
     {
         var test = MaelstromSwitches.AddTo(new Command(
             "test",
-            "Run a program as the nodes of a cluster, send it a workload, and judge the answers.\n\n"
+            "Run a program as the nodes of a cluster, send it a workload, and check the answers.\n\n"
             + "Exit code: 0 valid; 1 invalid; 2 unknown; 254 bad arguments; 255 a node did not start, did not answer init, or exited."));
         test.SetAction(Run);
         return new Command(
@@ -26,7 +26,7 @@ internal static class MaelstromCommand
         {
             test,
             Instead("serve", "Each run's report is one file, which needs no server: open store/latest/report.html."),
-            Instead("analyze", "lab judge store/latest/history.edn judges a stored run again."),
+            Instead("analyze", "lab judge store/latest/history.edn checks a stored run again."),
             Instead("demo", "The lab has no demo programs: dotnet new actorlab-node writes one, and lab glomers lists the challenges."),
             Instead("doc", "The protocol and the workloads are in docs/reference/maelstrom-workloads.md."),
         };

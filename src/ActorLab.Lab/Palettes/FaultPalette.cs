@@ -32,7 +32,7 @@ internal sealed class FaultPalette(
             Example = "fault show",
             Handler = (c, _) => Show(c),
         },
-        new Command("stop", "Stops the plan and undoes its cuts, rules, clocks and pauses. Nodes that it killed stay down.")
+        new Command("stop", "Stops the plan and undoes its partitions, rules, clocks and pauses. Nodes that it killed stay down.")
         {
             Example = "fault stop",
             Handler = Stop,

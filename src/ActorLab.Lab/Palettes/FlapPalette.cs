@@ -25,16 +25,16 @@ internal sealed class FlapPalette(NodeSurvey survey, FaultPlans faults)
     ];
 
     public Command Command(Parameter add, Func<CommandContext, string, Flapping, CancellationToken, Task> flap) =>
-        new("flap", "Repeatedly cuts and heals a shape, or the current cuts. A heal or a new partition ends it.")
+        new("flap", "Repeatedly makes and heals a partition. A heal or a new partition ends it.")
         {
             Parameters =
             [
-                Parameter.Choice("shape", "the shape to cut; the current cuts if omitted", [.. Shapes.Select(shape => shape.Name), Random]).Optional(),
+                Parameter.Choice("shape", "its shape; the current partition if omitted", [.. Shapes.Select(shape => shape.Name), Random]).Optional(),
                 Parameter.Text("of", "the shape's nodes or links, as for split, isolate, one-way and bridge").Optional(),
                 Parameter.Duration("period", "how long the links stay cut, and then healed").AsSwitch().Between(FaultPlans.ShortestPeriod, Longest).Or(TimeSpan.FromSeconds(2)),
                 Parameter.Integer("seed", "for random: the seed, which picks new links each period; random and printed if omitted").AsSwitch(),
                 Parameter.Number("share", "for random: the approximate share of one-way links to cut; 0.3 if omitted").AsSwitch().Above(0, MostShare),
-                add with { Description = "keep the current cuts as well" },
+                add with { Description = "add to the current partition" },
             ],
             Example = "partition flap isolate n3 --period=2s",
             Handler = (c, stopped) =>

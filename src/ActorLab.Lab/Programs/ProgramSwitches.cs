@@ -19,7 +19,7 @@ internal static class ProgramSwitches
 
     public static readonly Option<string[]> Arguments = new(FoldedName) { Hidden = true };
 
-    public static readonly Option<bool> Lenient = Switches.Flag("--lenient", "Judge only what Maelstrom judges");
+    public static readonly Option<bool> Lenient = Switches.Flag("--lenient", "Check only what Maelstrom checks");
 
     private static readonly Option<string> Workload = Text(
         "--workload", $"What the program's clients ask: {string.Join(", ", ProgramWorkloads.Names)}", "NAME", ProgramWorkloads.Usual, "-w");

@@ -12,7 +12,7 @@ internal sealed class ReplayApp : IOtherReplay
         "--schedules", "How many schedules an application's faults and operations get if its steps have changed", 100, 1, 100_000);
 
     private static readonly Option<string> Until = Switches.Text(
-        "--until", "Stop an application's run at this time of its story; in a terminal, open a prompt there", "TIME", "the end");
+        "--until", "Stop an application's run at this time of its trace; in a terminal, open a prompt there", "TIME", "the end");
 
     private static readonly Option<bool> Debug = Switches.Flag(
         "--debug", "Wait for a debugger before an application's run; with --until, break in your first handler from then on");

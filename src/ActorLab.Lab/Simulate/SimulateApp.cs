@@ -27,7 +27,7 @@ internal static class SimulateApp
     {
         var command = new Command(
             "simulate",
-            "Run your own Akka.NET application from seeds, in virtual time, under faults. A failure is shrunk, told and kept.\n\n"
+            "Deterministic simulation testing of your Akka.NET application. A failure is shrunk, explained and saved.\n\n"
             + "Faults. TIME is the mean time between two, which follows the cluster's settings if it is left out. After clock=, it is how "
             + $"far the clocks may be off (1s by default).\n{FaultHelp.For(FaultHosts.SimulatedApplication)}\n\n"
             + SearchSwitches.ExitCodes);

@@ -15,7 +15,7 @@ internal sealed class SimulateModes
     public const string Name = "simulate";
 
     private const string Usage = """
-        Run from seeds, in virtual time, under faults. There are four modes. Add --help to one for what its switches mean.
+        Run a deterministic simulation under faults. There are four modes. Add --help to one for what its switches mean.
 
         scenario  lab simulate raft                    an algorithm; --list names them all
         app       lab simulate --app PATH              your own Akka.NET cluster

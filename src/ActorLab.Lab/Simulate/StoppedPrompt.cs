@@ -90,7 +90,7 @@ internal sealed class StoppedPrompt
         var count = Parameter.Integer("steps", "how many").Between(1, MaxSteps).Or(1);
         return new("run", "Moves through the run.",
         [
-            new Console.Command("step", "Goes to the next step of the story.")
+            new Console.Command("step", "Goes to the next step of the trace.")
             {
                 Parameters = [count],
                 Example = "step 2",
@@ -104,7 +104,7 @@ internal sealed class StoppedPrompt
             },
             new Console.Command("go", "Goes to a time, and says how the nodes see each other.")
             {
-                Parameters = [Parameter.Duration("time", "from the start of the storm").Between(TimeSpan.Zero, TimeSpan.FromHours(6))],
+                Parameters = [Parameter.Duration("time", "as the trace shows it").Between(TimeSpan.Zero, TimeSpan.FromHours(6))],
                 Example = "go 2500ms",
                 Handler = async (c, stopped) =>
                 {
@@ -112,7 +112,7 @@ internal sealed class StoppedPrompt
                     c.Line(await _run.Describe(stopped).ConfigureAwait(false));
                 },
             },
-            new Console.Command("story", "Shows the story. What has not happened yet is dim.") { Example = "story", Handler = Story },
+            new Console.Command("story", "Shows the trace. What has not happened yet is dim.") { Example = "story", Handler = Story },
             new Console.Command("debug", "Waits for a debugger, and stops it in your next handler.")
             {
                 Example = "debug",

@@ -45,9 +45,9 @@ internal static class TestCommand
     {
         var command = new Command(
             "test",
-            "Run an algorithm, your application with --app, or your program in any language with --bin, on real processes under a workload and seeded faults, heal, wait for recovery, judge what the clients saw, and write a page.\n\n"
+            "Run an algorithm, your application with --app, or your program in any language with --bin, on real processes under a workload and seeded faults, heal, wait for recovery, check what the clients saw, and write a report.\n\n"
             + $"Faults, of which all means all that the algorithm promises to survive:\n{FaultHelp.For(FaultHosts.Processes)}\n\n"
-            + "Exit code: 0 everything held; 1 something broke; 2 bad input; 3 undecided: nothing succeeded, most operations had no answer, no fault struck, something could not be judged, the nodes did not start, or it was interrupted.");
+            + "Exit code: 0 everything held; 1 something broke; 2 bad input; 3 undecided: nothing succeeded, most operations had no answer, no fault struck, something could not be checked, the nodes did not start, or it was interrupted.");
         command.Arguments.Add(Name);
         foreach (var option in (Option[])[List, Set, Seed, Time, Faults, Plan, Runs, Nodes, Rate, Clients, Recovery, ShrinkTime, Out, JUnit, Json, Against, Data, Port,
             .. AppSwitches.All, Store, Settings, AppSwitches.Sql, AppSwitches.FailOnAkkaGaps, .. ProgramSwitches.OfNodes])

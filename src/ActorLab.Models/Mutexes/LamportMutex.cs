@@ -12,7 +12,7 @@ public static class LamportMutex
         "tlaplus/Examples, specifications/lamport_mutex/LamportMutex.tla",
         [
             new ScenarioParameter("processes", "how many processes (N)", 3, 1, 4),
-            new ScenarioParameter("clock", "worlds with a clock above it are not explored (maxClock)", 6, 1, 20),
+            new ScenarioParameter("clock", "states with a clock above it are not explored (maxClock)", 6, 1, 20),
         ],
         arguments => Of(arguments["processes"], arguments["clock"]));
 

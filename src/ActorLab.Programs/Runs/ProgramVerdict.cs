@@ -47,7 +47,7 @@ internal static class ProgramVerdict
         var deciding = judged.Failure ?? judged.Findings.FirstOrDefault(one => one.Verdict == RunVerdict.Undecided);
         if (deciding is not null && ProgramWorkload.IsBeyond(deciding.Name))
         {
-            yield return "Maelstrom does not check this. Add --lenient to judge only what Maelstrom judges.";
+            yield return "Maelstrom does not check this. Add --lenient to check only what Maelstrom checks.";
         }
 
         if (workload.Options.JudgesSilence || judged.Failure?.Basis == Basis.Nodes)

@@ -20,17 +20,17 @@ internal static class CheckCommand
     private static readonly Option<bool> Duplicating = Switches.Flag("--duplicating", "Messages may arrive any number of times");
     private static readonly Option<bool> Fifo = Switches.Flag("--fifo", "Messages of one link arrive in order");
     private static readonly Option<bool> NoOpsStay = Switches.Flag("--no-ops-stay", "A delivery that changes nothing is not a step");
-    private static readonly Option<bool> LastDelivered = Switches.Flag("--last-delivered", "The message delivered last is part of a world");
+    private static readonly Option<bool> LastDelivered = Switches.Flag("--last-delivered", "The message delivered last is part of a state");
     private static readonly Option<bool> OneCopy = Switches.Flag("--one-copy", "Keep only one copy of a message in flight, so that retries leave the state space finite");
     private static readonly Option<int?> Crashes = Switches.NumberIfGiven("--crashes", "How often nodes may crash", 0, 100);
     private static readonly Option<int?> Drops = Switches.NumberIfGiven("--drops", "How many messages may vanish", 0, 1_000);
     private static readonly Option<int?> Duplicates = Switches.NumberIfGiven("--duplicates", "How many messages may arrive twice", 0, 1_000);
-    private static readonly Option<string[]> Property = new("--property") { Description = "Judge this property; repeatable", HelpName = "NAME" };
-    private static readonly Option<bool> Symmetry = Switches.Flag("--symmetry", "Treat worlds that differ only in node names as one");
-    private static readonly Option<bool> Valency = Switches.Flag("--valency", "For a consensus scenario: which decisions every world can still reach");
-    private static readonly Option<bool> Example = Switches.Flag("--example", "If nothing is violated, tell one run step by step");
+    private static readonly Option<string[]> Property = new("--property") { Description = "Check this property; repeatable", HelpName = "NAME" };
+    private static readonly Option<bool> Symmetry = Switches.Flag("--symmetry", "Treat states that differ only in node names as one");
+    private static readonly Option<bool> Valency = Switches.Flag("--valency", "For a consensus scenario: which decisions every state can still reach");
+    private static readonly Option<bool> Example = Switches.Flag("--example", "If nothing is violated, show one run step by step");
     private static readonly Option<bool> All = Switches.Flag("--all", "Continue after the first violation");
-    private static readonly Option<string> MaxStates = Switches.Text("--max-states", "Stop at this many distinct worlds", "N", "none");
+    private static readonly Option<string> MaxStates = Switches.Text("--max-states", "Stop at this many distinct states", "N", "none");
     private static readonly Option<int?> MaxDepth = Switches.NumberIfGiven("--max-depth", "Explore no deeper than this many steps", 0, int.MaxValue);
     private static readonly Option<string> Memory = Switches.Text("--memory", "Memory limit, such as 512m or 8g; four fifths of this machine's memory if not given", "SIZE", "most");
     private static readonly Option<int> Threads = Switches.Number("--threads", "How many threads to use", Math.Min(Environment.ProcessorCount, 16), 1, 64);
@@ -41,9 +41,9 @@ internal static class CheckCommand
     {
         var command = new Command(
             "check",
-            "Explore every reachable world of a scenario or model, and every fair behaviour.\n"
-            + "Exit code: 0 all properties hold and every Sometimes was reached; 1 a violation; 2 bad input; 3 a bound was hit, or left nothing to judge.\n"
-            + "A deadlock is a violation: a world in which nothing can happen any more, and that is not a valid end.\n"
+            "Explore every reachable state of a scenario or model, and every fair behaviour.\n"
+            + "Exit code: 0 all properties hold and every Sometimes was reached; 1 a violation; 2 bad input; 3 a bound was hit, or left nothing to check.\n"
+            + "A deadlock is a violation: a state in which nothing can happen any more, and that is not a valid end.\n"
             + "With --valency: 0 when valencies were computed, whatever they are; 1 when a step failed; 2 and 3 as above.");
         command.Subcommands.Add(LocksCommand.Build(algorithms));
         command.Arguments.Add(Name);

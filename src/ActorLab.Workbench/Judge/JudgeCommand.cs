@@ -28,7 +28,7 @@ internal static class JudgeCommand
         // The file, and the switches of a judge that is not known yet.
         var words = new Argument<string[]>("file") { Arity = ArgumentArity.ZeroOrMore, Hidden = true };
         var command = new Command(
-            "judge", "Judge recorded histories.\nlab judge FILE picks the judge from the operations, and takes that judge's switches.")
+            "judge", "Check recorded histories.\nlab judge FILE picks a checker from the operations, and takes its switches.")
         {
             words, Format, Html, Json,
         };

@@ -23,7 +23,7 @@ internal static class LinearizableCommand
             "Whether a history is linearizable: "
                 + "whether each operation can have taken effect at one moment between its call and its return.\n"
             + "Models:\n" + string.Join("\n", HistoryFile.Descriptions.Select(model => $"  {model.Name,-13} {model.Summary}"))
-            + "\nExit code: 0 linearizable, 1 not, 2 bad input, 3 not decided: nothing to judge, or a limit was reached.")
+            + "\nExit code: 0 linearizable, 1 not, 2 bad input, 3 not decided: nothing to check, or a limit was reached.")
         {
             JudgeCommand.Path, Model, Initial, Format, Keyed, TimeLimit, Html, Json,
         };

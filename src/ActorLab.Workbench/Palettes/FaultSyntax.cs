@@ -25,7 +25,7 @@ internal static class FaultSyntax
         OnNodes("restart", "Stops nodes gracefully and starts them again. A simulated node stops at once.");
 
     public static Command Verdict => Of(
-        "live verdict raft", "Judges a scenario's run so far. Fails if a property is broken or could not be judged.",
+        "live verdict raft", "Checks a scenario's run so far. Fails if a property is broken or cannot be checked.",
         Parameter.Text("scenario", "a running scenario", 100));
 
     /// <summary>A command that is named by the second word of its example.</summary>

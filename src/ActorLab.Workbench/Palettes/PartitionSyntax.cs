@@ -9,14 +9,14 @@ internal sealed class PartitionSyntax(
 {
     public const string Summary = "Cut and heal links between nodes, one direction at a time.";
 
-    public static Parameter Add => Parameter.Flag("add", "keep the current cuts as well");
+    public static Parameter Add => Parameter.Flag("add", "add to the current partition");
 
     public static Command Heal => FaultSyntax.Of(
         "partition heal", "Heals all links, or the named ones.",
         Parameter.Text("links", "one-way links separated by commas, such as n1>n2,n2>n1; all if omitted").Optional());
 
     public static Command Show =>
-        FaultSyntax.Of("partition show", "Shows the requested cuts and, on a cluster, what probes between the nodes observe.");
+        FaultSyntax.Of("partition show", "Shows the requested partition and, on a cluster, what probes between the nodes observe.");
 
     public Command Command => FaultSyntax.Of($"partition {example}", description, [.. parameters, Add]);
 

@@ -21,7 +21,7 @@ internal static class SimulateCommand
     private static readonly Option<string> Time = Switches.Text("--time", "How long a run lasts, in virtual time", "TIME", "1m");
     private static readonly Option<string> Quiet = Switches.Text("--quiet", "The fault-free period at the end, in which temporal properties must come true; 10s or half of the time if not given", "TIME", "usual");
     private static readonly Option<string> Faults = Switches.Text("--faults", "all, none, or names with optional rates such as drop=0.05,crash=2s", "LIST", "none");
-    private static readonly Option<string> Plan = Switches.Text("--plan", "A fault plan as JSON: cuts, message faults and a schedule", "FILE", "none");
+    private static readonly Option<string> Plan = Switches.Text("--plan", "A fault plan as JSON: partitions, message faults and a schedule", "FILE", "none");
     private static readonly Option<int?> Runs = RunSwitches.RunsIfGiven("How many runs, in parallel, starting from this seed; one if not given");
     private static readonly Option<int> Threads = RunSwitches.Threads("How many threads to use");
     private static readonly Option<string> ShrinkTime = RunSwitches.ShrinkTime("shrinking a violation", "60s");
@@ -32,9 +32,9 @@ internal static class SimulateCommand
     {
         var command = new Command(
             "simulate",
-            "Run a scenario in virtual time, from a seed, under faults. A violation is shrunk and kept; lab replay shows it again.\n\n"
+            "Simulate a scenario deterministically, under faults. A violation is shrunk and kept; lab replay shows it again.\n\n"
             + $"Faults, with their default rates:\n{FaultHelp.For(FaultHosts.SimulatedRoles)}\n\n"
-            + "Exit code: 0 all properties held; 1 a violation; 2 bad input; 3 undecided: something could not be judged, or it was interrupted before anything was found.");
+            + "Exit code: 0 all properties held; 1 a violation; 2 bad input; 3 undecided: something could not be checked, or it was interrupted before anything was found.");
         command.Arguments.Add(Name);
         foreach (var option in (Option[])[List, Set, Seed, Time, Quiet, Faults, Plan, Runs, Threads, ShrinkTime, Out, Json,
             .. spread.Options])

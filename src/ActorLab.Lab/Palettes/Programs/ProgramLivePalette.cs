@@ -13,7 +13,7 @@ internal sealed class ProgramLivePalette(LivePrograms bin, LiveLab live) : LiveP
         Load(bin.Name, (scenario, rate) => Live.Loads.Set(bin.PlanOf(scenario), rate)),
         Plan,
         Actor,
-        new Command("verdict", "Judges the load so far; after its end, waits for the final reads. Fails unless all holds.")
+        new Command("verdict", "Checks the load so far; after its end, waits for the final reads. Fails unless all holds.")
         {
             Parameters = [Scenario.Optional()],
             Example = "live verdict",

@@ -33,7 +33,7 @@ internal sealed class WorkloadPalette(
                 Handler = Handlers.OrFailed(Send),
             },
             bin.Name),
-        new Command("load", "Sends the workload's requests at a steady rate; live verdict judges the answers.")
+        new Command("load", "Sends the workload's requests at a steady rate; live verdict checks the answers.")
         {
             Parameters = [Parameter.Integer("rate", "requests a second; 0 stops the load").Between(0, SteadyLoads.MaxRate)],
             Example = $"{bin.Name} load 10",

@@ -14,7 +14,7 @@ internal static class LocksCommand
         Switches.Pairs("--set", "Parameters: processes=3");
     private static readonly Option<int> Threads = Switches.Number(
         "--threads", "How many threads to use", Math.Min(Environment.ProcessorCount, 16), 1, 64);
-    private static readonly Option<string> MaxStates = Switches.Text("--max-states", "Stop each lock at this many distinct worlds", "N", "none");
+    private static readonly Option<string> MaxStates = Switches.Text("--max-states", "Stop each lock at this many distinct states", "N", "none");
     private static readonly Option<string> Memory = Switches.Text("--memory", "Memory limit, such as 512m or 8g", "SIZE", "most");
     private static readonly Option<bool> Details = Switches.Flag("--details", "Show every variable that changes");
     private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON");

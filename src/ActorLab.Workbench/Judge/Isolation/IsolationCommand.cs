@@ -9,7 +9,7 @@ namespace ActorLab.Lab;
 /// <summary><c>lab judge isolation</c>.</summary>
 internal static class IsolationCommand
 {
-    private static readonly Option<string> Level = Switches.Text("--level", "Judge this level only", "LEVEL", "all");
+    private static readonly Option<string> Level = Switches.Text("--level", "Check this level only", "LEVEL", "all");
 
     private static readonly Option<string> Initial = Switches.Text(
         "--initial", "What registers hold at the start: one value for all, or pairs such as x=10,y=20", "VALUE", "nil");
