@@ -16,7 +16,7 @@ const generated = [
 export function configOf(stage, root) {
   return {
     title: "ActorLab",
-    description: "Run distributed systems, break them, and see whether their guarantees held.",
+    description: "A playground for distributed algorithms, and deterministic simulation testing for Akka.NET.",
     base: `${root}manual/`,
     head: [["link", { rel: "icon", href: `${root}icon.svg` }]],
     metaChunk: true,
