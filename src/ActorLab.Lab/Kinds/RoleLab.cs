@@ -21,7 +21,7 @@ internal sealed class RoleLab(LabParts parts)
 
     protected override FaultHosts FaultHost => FaultHosts.RoleProcesses;
 
-    private Playground.ModelPalette Model { get; } = new(_ => AlgorithmIndex.Known);
+    private Playground.ModelPalette Model { get; } = new(OwnerOf);
 
     private LessonSetUp LessonSetUp =>
         new(Parts.Options.Shape, Parts.HasResolver, Parts.Folder, Parts.Supervisor, Parts.Board, Parts.Faults, Parts.Time);
@@ -87,5 +87,14 @@ internal sealed class RoleLab(LabParts parts)
         var operations = new OperationCommands(Parts.Survey, Parts.Board, Sender, Front, diagram);
         var crashes = new CrashCommands(Parts.Supervisor, Parts.Survey, Parts.Nodes, Starter);
         return new FormCommands(Parts.Survey, Parts.Nodes, Parts.Board, nodes, scenarios, operations, crashes);
+    }
+
+    /// <summary>A scenario gets its words and cards from the first algorithm of its set, so that must be its own.</summary>
+    private static AlgorithmSet OwnerOf(string scenario)
+    {
+        var known = AlgorithmIndex.Known;
+        var original = known.FamilyName(scenario).Split(':')[0];
+        var owner = known.All.FirstOrDefault(algorithm => algorithm.Families.Any(family => family.Name == original));
+        return owner is null ? known : new(() => [owner]);
     }
 }

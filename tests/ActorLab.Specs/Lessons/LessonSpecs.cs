@@ -40,11 +40,8 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
     [Trait("Tier", "Weekly")]
     public async Task Every_step_comes_true(string lesson) => await Play(await room.Lab("none"), lesson);
 
-    [Theory]
-    [InlineData("raft")]
-    [InlineData("cap")]
-    [Trait("Tier", "Weekly")]
-    public Task So_it_does_in_the_lessons_that_most_readers_begin_with(string lesson) => Every_step_comes_true(lesson);
+    [Fact]
+    public Task A_lesson_in_the_checker_finds_its_steps_by_the_words_of_its_own_algorithm() => Every_step_comes_true("paxos");
 
     [Fact]
     public async Task A_student_may_act_by_hand_and_a_step_that_never_comes_true_stops_nothing()
