@@ -22,6 +22,7 @@ internal sealed class AkkaView
     private readonly Dictionary<string, long> _counts = [];
     private readonly Dictionary<(string, string), DeadLetterLine> _dead = [];
     private readonly NodeHistory? _history;
+    private readonly HistorySource _source;
     private readonly Lock _reading = new();
     private SnapshotReader? _reader;
     private volatile bool _hasNewSources = true;
@@ -29,15 +30,16 @@ internal sealed class AkkaView
 
     /// <param name="system">From now on, its dead letters and remoting events are counted.</param>
     /// <param name="nameOf">The lab's name for an address.</param>
-    /// <param name="keepsHistory">Whether snapshots have news. In a search over seeds nobody reads them.</param>
-    public AkkaView(ExtendedActorSystem system, Func<Akka.Actor.Address, string> nameOf, bool keepsHistory = true)
+    /// <param name="history">Where the news of its snapshots come from.</param>
+    public AkkaView(ExtendedActorSystem system, Func<Akka.Actor.Address, string> nameOf, HistorySource history = HistorySource.EventStream)
     {
         _system = system;
         _nameOf = nameOf;
+        _source = history;
         EventTap.On(system, Hear, typeof(DeadLetter), typeof(RemotingLifecycleEvent));
-        if (keepsHistory)
+        _history = history == HistorySource.None ? null : new NodeHistory(system, nameOf);
+        if (history == HistorySource.EventStream)
         {
-            _history = new NodeHistory(system, nameOf);
             AkkaInternals.Telemetry.Set(system.Settings, true);
             EventTap.On(system, Remember, NodeHistory.Channels);
         }
@@ -100,6 +102,15 @@ internal sealed class AkkaView
         _ => Counted(question),
     };
 
+    /// <summary>Takes an event that another subscriber has heard, if the history is <see cref="HistorySource.Relayed"/>.</summary>
+    public void Relay(object message)
+    {
+        if (_source == HistorySource.Relayed && message is not Debug)
+        {
+            Remember(message);
+        }
+    }
+
     private static long? NumberIn(string? text) => long.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private void Remember(object message)
@@ -127,6 +138,7 @@ internal sealed class AkkaView
 
     private void Hear(object message)
     {
+        Relay(message);
         var (kind, peer, cause) = message switch
         {
             AssociatedEvent one => (RemoteLine.Connected, one.RemoteAddress, ""),
@@ -164,6 +176,16 @@ internal sealed class AkkaView
         var key = _dead.Count < MaxKept || _dead.ContainsKey((type, to)) ? (type, to) : (type: "others", to: "others");
         _dead[key] = new DeadLetterLine(key.type, key.to, (_dead.GetValueOrDefault(key)?.Count ?? 0) + 1, Reported.Now);
     }
+}
+
+internal enum HistorySource
+{
+    /// <summary>In a search over seeds nobody reads the history.</summary>
+    None,
+    EventStream,
+
+    /// <summary>The agent passes on the events that it sees anyway. One more subscription would change the run of a seed.</summary>
+    Relayed,
 }
 
 internal sealed class InjectedCrashException() : Exception("The command actor crash made this actor fail.");

@@ -1,6 +1,8 @@
 using System.Web;
 using ActorLab.Seeded;
+using Akka.Actor;
 using Akka.Actor.Internal;
+using Akka.Cluster;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorLab.Agent;
@@ -31,8 +33,17 @@ internal sealed class SimulatedAgent : NodeAgent
 
     public AgentChannel Channel { get; }
 
-    /// <summary>Recording takes locks and a temporary actor name, which could change the run of a seed.</summary>
-    protected override bool KeepsHistory => false;
+    public override HistorySource History => Channel.IsInspected ? HistorySource.Relayed : HistorySource.None;
+
+    /// <summary>The agent subscribes only to the events of members. It sees the others on their way to Akka's own listener.</summary>
+    public static void RelayClusterEvent(ActorCell receiver, object message)
+    {
+        if (message is ClusterEvent.IClusterDomainEvent and not ClusterEvent.IMemberEvent
+            && receiver.Self.Path.Name == "clusterEventBusListener" && Find() is { } agent && agent.System == receiver.System)
+        {
+            agent.View.Relay(message);
+        }
+    }
 
     public override void Configure(object services)
     {

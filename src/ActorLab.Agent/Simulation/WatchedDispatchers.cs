@@ -50,6 +50,11 @@ internal sealed class WatchedDispatchers : MessageDispatcherConfigurator
         {
             var path = cell.Self.Path;
             _world.Log.Sends(envelope.Message.GetType(), path, path.Uid);
+            if (_channel.IsInspected)
+            {
+                SimulatedAgent.RelayClusterEvent(cell, envelope.Message);
+            }
+
             if (_world.Trail is { } trail)
             {
                 TrailNotes.Send(trail, cell, envelope);

@@ -76,6 +76,12 @@ internal sealed record ReportOrder(string Folder, string Command)
     /// <summary>Of a storm; null if it was not looked for.</summary>
     public NoReturn? NoReturn { get; init; }
 
+    /// <summary>The trace hash of the run whose report this one replaces. A run that takes other steps writes none.</summary>
+    public string? ExpectedHash { get; init; }
+
+    /// <summary>The times of the lines of the trace, which the stage must show. Null for a report without a stage.</summary>
+    public IReadOnlyList<long>? StageTimes { get; init; }
+
     /// <summary>Why the search of a cluster is undecided as a whole; null if it is not.</summary>
     public string? Doubt { get; init; }
 

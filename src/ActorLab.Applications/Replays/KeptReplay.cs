@@ -47,9 +47,15 @@ internal sealed class KeptReplay(StormFile file, WorkerPool pool, string root, s
     private async Task<RunVerdict> RunStorm(Breakpoint? breakpoint, int schedules)
     {
         var job = StormJob() with { Breakpoint = breakpoint };
-        var record = await RecordOf(async () => await pool.DoFresh(job, stopped).ConfigureAwait(false)).ConfigureAwait(false);
+        StormOutcome? outcome = null;
+        var record = await RecordOf(async () => outcome = await pool.DoFresh(job, stopped).ConfigureAwait(false)).ConfigureAwait(false);
         if (IsFinal(record, breakpoint))
         {
+            if (outcome is not null && breakpoint is null)
+            {
+                await StagedRun.Add(outcome, job, pool, view, stopped).ConfigureAwait(false);
+            }
+
             return Show(record);
         }
 

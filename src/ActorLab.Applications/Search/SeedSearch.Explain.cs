@@ -87,7 +87,8 @@ internal sealed partial class SeedSearch
 
         var seed = first.Seed;
         view.Remark($"seed {seed} fails; running it again, for its trace");
-        var confirmed = await Confirm(_failures.GetValueOrDefault(seed) ?? new(first), Reported(seed)).ConfigureAwait(false);
+        var job = Reported(seed);
+        var confirmed = await Confirm(_failures.GetValueOrDefault(seed) ?? new(first), job).ConfigureAwait(false);
         if (confirmed.Record.Verdict == RunVerdict.Broken)
         {
             foreach (var record in failed)
@@ -100,12 +101,13 @@ internal sealed partial class SeedSearch
         view.Show(_records[seed]);
         view.ShowStory(_records[seed]);
         if (confirmed is { Storm: { } storm, Record: { Verdict: RunVerdict.Broken, Folder: not null } }
-            && request.ShrinkTime > TimeSpan.Zero)
+            && request.ShrinkTime > TimeSpan.Zero && await Shrink(_records[seed], storm).ConfigureAwait(false) is { } shrunk)
         {
-            _records[seed] = await Shrink(_records[seed], storm).ConfigureAwait(false);
+            _records[seed] = shrunk;
         }
         else
         {
+            await StagedRun.Add(confirmed, job, pool, view, stopped).ConfigureAwait(false);
             view.ShowReplay(_records[seed]);
         }
 

@@ -10,7 +10,8 @@ internal sealed partial class SeedSearch
     /// <summary>Saves how far the shrinking has come; null before it has begun.</summary>
     private Func<TestRecord>? _keepShortest;
 
-    private async Task<TestRecord> Shrink(TestRecord whole, Storm storm)
+    /// <returns>Null if no shorter run was confirmed.</returns>
+    private async Task<TestRecord?> Shrink(TestRecord whole, Storm storm)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         over.CancelAfter(request.ShrinkTime);
@@ -35,14 +36,18 @@ internal sealed partial class SeedSearch
             || await Confirm(found, job).ConfigureAwait(false)
                 is not { Record: { Verdict: RunVerdict.Broken, Folder: not null } } confirmed)
         {
-            view.ShowReplay(whole);
-            return whole;
+            return null;
         }
 
         // The story of a storm that is still large has no steps to mark.
         var isSmall = smallest.Operations.Count <= Culprits.MaxOfStorm;
-        var marked = isSmall && left > TimeSpan.Zero ? await WithNoReturn(confirmed, job, left).ConfigureAwait(false) : confirmed;
-        var shrunk = Kept(marked);
+        if (isSmall && left > TimeSpan.Zero)
+        {
+            (confirmed, job) = await WithNoReturn(confirmed, job, left).ConfigureAwait(false);
+        }
+
+        await StagedRun.Add(confirmed, job, pool, view, stopped).ConfigureAwait(false);
+        var shrunk = Kept(confirmed);
         view.ShowShrunk(storm, smallest, shrinker.IsMinimal, shrunk);
         return whole with
         {
@@ -70,7 +75,7 @@ internal sealed partial class SeedSearch
     }
 
     /// <summary>Looks for the step that decides a confirmed failure, and writes its report again with that.</summary>
-    private async Task<StormOutcome> WithNoReturn(StormOutcome confirmed, StormJob job, TimeSpan limit)
+    private async Task<(StormOutcome, StormJob)> WithNoReturn(StormOutcome confirmed, StormJob job, TimeSpan limit)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         over.CancelAfter(limit);
@@ -81,9 +86,8 @@ internal sealed partial class SeedSearch
             return (await pool.Do(fork, stopped).ConfigureAwait(false)).Record.Failure == confirmed.Record.Failure;
         });
         var noReturn = await search.Among([.. confirmed.Rows.Select(row => row.At)], request.Threads, over.Token).ConfigureAwait(false);
-        var again = noReturn is null ? null : await pool.Do(job with { Report = null }, stopped).ConfigureAwait(false);
-        return again?.Record.TraceHash == confirmed.Record.TraceHash
-            ? await pool.Do(job with { Report = job.Report! with { NoReturn = noReturn } }, stopped).ConfigureAwait(false)
-            : confirmed;
+        var marking = job with { Report = job.Report! with { NoReturn = noReturn, ExpectedHash = confirmed.Record.TraceHash } };
+        var marked = noReturn is null ? null : await pool.Do(marking, stopped).ConfigureAwait(false);
+        return marked?.Record.Folder is null ? (confirmed, job) : (marked, marking);
     }
 }

@@ -15,6 +15,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
     private SimulatedCluster? _cluster;
     private DeployedNodes? _deployed;
     private RunResult? _result;
+    private StageRecorder? _stage;
     private Dictionary<string, string?>? _answers;
     private List<StoryRow> _rows = [];
 
@@ -44,12 +45,14 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
     private async Task Play()
     {
         run.Hosts.MayLosePower = storm.LosesPower();
-        var cluster = _cluster = new SimulatedCluster(run.Hosts, run.Recording);
+        var stageTimes = run.Job.Report?.StageTimes;
+        var cluster = _cluster = new SimulatedCluster(run.Hosts, run.Recording) { IsInspected = stageTimes is not null };
         var nodes = new SimulatedRunNodes(cluster);
         nodes.Began += () =>
         {
             _began = TraceRing.Now;
             run.Begin(Describe);
+            _stage = stageTimes is null ? null : new StageRecorder(cluster, () => nodes.Faults, stageTimes);
         };
         await cluster.Start().ConfigureAwait(false);
         var breakers = cluster.Database is null ? TimeSpan.Zero : cluster.Nodes.Max(node => node.Breakers);
@@ -64,6 +67,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         if (run.Job.Report is not null && _result.Failure is not null)
         {
             _views = cluster.Describe();
+            _stage?.Finish();
         }
     }
 
@@ -103,6 +107,11 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         }
 
         var record = run.Measured(AppRuns.RecordOf(run.Request, _deployed!, result));
+        if (run.Job.Report?.ExpectedHash is { } expected && record.TraceHash != expected)
+        {
+            return record with { Folder = null };
+        }
+
         return run.Job.Report is { } report ? Keep(record, result, began, report.NoReturn) : record;
     }
 
@@ -131,7 +140,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         var picture = story.PictureOf($"{record.Name}, seed {record.Seed}", _rows);
         return TestFolder.Keep(record, storm.Plan, new TestPage(record, result, recording.Logs, picture.Events.IsEmpty ? null : picture)
         {
-            Opening = StoryReport.Of(_rows, noReturn),
+            Opening = StoryReport.Of(_rows, noReturn, _stage?.Frames()),
         });
     }
 }

@@ -53,6 +53,9 @@ internal sealed partial class SimulatedCluster
 
     public RunRecording Recording { get; }
 
+    /// <inheritdoc cref="AgentChannel.IsInspected"/>
+    public bool IsInspected { get; init; }
+
     public SimulatedNetwork Network { get; } = SimulatedNetwork.Current;
 
     public SimulatedDiscovery Discovery { get; } = new();
@@ -142,6 +145,7 @@ internal sealed partial class SimulatedCluster
         var channel = new AgentChannel(process)
         {
             ConfigJson = AgentJson.Write(ConfigOf(id, incarnation, program) with { Description = build.Description }),
+            IsInspected = IsInspected && Application.HasCluster,
             OnReached = Reached.Add,
             Discover = () => Discovery.LookUp(FaultsFor(id).DiscoveryDelay),
             Services = Services,

@@ -37,6 +37,8 @@ internal sealed partial class SimulatedRunNodes : IAppHosts
 
     public AgentReports Reports => _cluster.Reports;
 
+    public FaultPlan Faults => _plan;
+
     public int MinSize => _cluster.MinSize;
 
     public IEnumerable<string> ServersOutside => _cluster.Network.Missing.Select(one => one.Address);

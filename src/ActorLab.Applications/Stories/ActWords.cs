@@ -71,7 +71,7 @@ internal sealed class ActWords(ActSelection acts)
             var text = $"{subject}{PredicateOf(act)}{source}{(remark is null ? "" : $"; {remark}")}";
             var isMishap = mishap is not null || ActSelection.IsEndForGood(act) || (act.Call is { } call && CallWords.HasGoneWrong(call))
                 || act.Kind == ActKind.Throw || act.Detail is ActDetail.Threw or ActDetail.WriteFailed or ActDetail.WriteRejected;
-            var row = new StoryRow(acts.TimeOf(act), text) { Sources = sources, IsMishap = isMishap };
+            var row = new StoryRow(acts.TimeOf(act), text) { Sources = sources, IsMishap = isMishap, Action = ActionOf(act) };
             rows.Add((row, shape, acts.Repeats.GetValueOrDefault(act)));
         }
 
@@ -86,6 +86,11 @@ internal sealed class ActWords(ActSelection acts)
         var missing = isIncomplete ? $", although the journal's last number is {recovery.Highest}" : "";
         return $"recovers {snapshot}{events} from {recovery.Journal}{missing}";
     }
+
+    private StageAction ActionOf(Act act) => new(act.Node, SubjectOf(act), PredicateOf(act))
+    {
+        Sending = act is { Kind: ActKind.Receive, Cause: { } sending } ? new(sending.Node, SubjectOf(sending), TypeOf(act.Text)) : null,
+    };
 
     /// <summary>Names the operation of a method's act if another has come between, because both may run the same lines.</summary>
     private string PurposeOf(Act act) => act is { Actor: "", Operation: { } own } && CodeSelection.IsOfCode(act)

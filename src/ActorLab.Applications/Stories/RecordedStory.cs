@@ -59,7 +59,7 @@ internal sealed class RecordedStory
     /// <param name="noReturn">The time of the step to mark; null for none.</param>
     public List<StoryRow> Rows(IEnumerable<LogLine> logs, long? noReturn)
     {
-        var rows = _culprits.Select(one => new StoryRow(one.InvokedAt, TextOf(one)))
+        var rows = _culprits.Select(RowOf)
             .Concat(_events.Where(IsTold).Select(RowOf))
             .Concat(Acts is null ? [] : new ActWords(Acts).Rows())
             .Concat(Warnings(logs))
@@ -79,7 +79,7 @@ internal sealed class RecordedStory
             rows = [new(rows[first].At, $"({first} earlier lines are left out)"), .. rows[first..]];
         }
 
-        return [.. SetUpRows().Concat(rows).OrderBy(row => row.At).Select(row => row with { Text = Secrets.Hide(row.Text) })];
+        return [.. SetUpRows().Concat(rows).OrderBy(row => row.At).Select(Masked)];
     }
 
     /// <param name="title">For the picture.</param>
@@ -115,10 +115,21 @@ internal sealed class RecordedStory
         };
     }
 
+    /// <summary>A part of a line may lack the words that mark a secret, so the stage then gets the whole masked line.</summary>
+    private static StoryRow Masked(StoryRow row)
+    {
+        var text = Secrets.Hide(row.Text);
+        var action = text == row.Text || row.Action is null ? row.Action : row.Action with { Text = text.Trim(), Sending = null };
+        return row with { Text = text, Action = action };
+    }
+
     private static string InOneLine(string text) => string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    private static string TextOf(HistoryOperation operation) =>
-        $"a client of {operation.Client.Node} asks {Culprits.CallOf(operation)}: {Culprits.EndOf(operation)}";
+    private static StoryRow RowOf(HistoryOperation operation)
+    {
+        var action = new StageAction(operation.Client.Node.Name, "a client", $"asks {Culprits.CallOf(operation)}");
+        return new(operation.InvokedAt, $"a client of {action.Node} {action.Text}: {Culprits.EndOf(operation)}") { Action = action };
+    }
 
     private IEnumerable<StoryRow> SetUpRows() => Acts is null || _result.Failure is not { } failure
         ? []

@@ -1,4 +1,3 @@
-using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Seeded;
@@ -9,16 +8,16 @@ namespace ActorLab.Applications;
 /// <summary>What the report of an application opens with: the story, the source lines that it names, and where it was decided.</summary>
 internal static class StoryReport
 {
-    private const int Before = 6, After = 6, MaxSourceBytes = 2 << 20, MaxLetters = 200;
-
-    public static ReportPart Of(IReadOnlyList<StoryRow> rows, NoReturn? noReturn)
+    /// <param name="rows">The trace.</param>
+    /// <param name="noReturn">Null if it was not looked for.</param>
+    /// <param name="frames">For the stage; null if the run was not recorded.</param>
+    public static ReportPart Of(IReadOnlyList<StoryRow> rows, NoReturn? noReturn, IReadOnlyList<Frame>? frames = null)
     {
-        var secrets = new SourceSecrets(rows.Select(row => row.Text));
-        var files = rows.OrderByDescending(row => row.IsMishap || row.IsMarked).SelectMany(row => row.Sources)
-            .GroupBy(line => line.File, line => line.Line).Select(file => Excerpt(file, secrets)).Where(part => part != Empty).ToList();
+        var files = SourceExcerpt.Of(rows);
         return rows.Count == 0 ? Empty : Join(
+            frames is null ? Empty : StageReport.Of(frames, rows, files),
             Section("What happened", Table(new Output.Table([Column.Right("time"), "event"], [.. rows.Select(CellsOf)]))),
-            files.Count == 0 ? Empty : Section("The lines that it names", files),
+            files.Count == 0 ? Empty : Section("The lines that it names", files.Select(PartOf)),
             noReturn is null ? Empty : Section("The moment of no return", Paragraph(noReturn.Sentence), PlotOf(noReturn, rows)));
     }
 
@@ -38,31 +37,13 @@ internal static class StoryReport
         return points.Count < 2 ? Empty : Plots(plot with { IsWide = true });
     }
 
-    /// <summary>Empty if the file is not where it was compiled.</summary>
-    private static ReportPart Excerpt(IGrouping<string, int> file, SourceSecrets secrets)
+    private static ReportPart PartOf(SourceExcerpt file)
     {
-        var named = file.ToHashSet();
-        var source = Read(file.Key, secrets);
-        var shown = named.SelectMany(line => Enumerable.Range(line - Before, Before + 1 + After))
-            .Where(line => line >= 1 && line <= source.Length).Distinct().Order().ToList();
-        var lines = shown.SelectMany((line, place) => new[]
+        var lines = file.Lines.SelectMany((line, place) => new[]
         {
-            place > 0 && shown[place - 1] < line - 1 ? "" : null,
-            $"{(named.Contains(line) ? '>' : ' ')}{line,5}  {SafeText.Shorten(source[line - 1], MaxLetters)}",
+            place > 0 && file.Lines[place - 1].Number < line.Number - 1 ? "" : null,
+            $"{(line.IsNamed ? '>' : ' ')}{line.Number,5}  {line.Text}",
         });
-        return shown.Count == 0 ? Empty
-            : Join(new("<div class=\"whole\">"), Log(Caller.FileName(file.Key), lines.OfType<string>(), isOpen: true), new("</div>"));
-    }
-
-    private static string[] Read(string path, SourceSecrets secrets)
-    {
-        try
-        {
-            return Secrets.Hide(secrets.Mask(TextFile.Read(path, MaxSourceBytes).ReplaceLineEndings("\n"))).Split('\n');
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or FormatException or ArgumentException)
-        {
-            return [];
-        }
+        return Join(new("<div class=\"whole\">"), Log(Caller.FileName(file.Path), lines.OfType<string>(), isOpen: true), new("</div>"));
     }
 }

@@ -16,6 +16,9 @@ internal sealed record StoryRow(long At, string Text)
     /// <summary>Whether it is the moment of no return.</summary>
     public bool IsMarked { get; init; }
 
+    /// <summary>Null for a line about the cluster, a server or the set-up.</summary>
+    public StageAction? Action { get; init; }
+
     public string Time => $"{At / 1e6:0.00} s";
 
     /// <summary>Such as <c> (Sql.cs:12, from Stock.cs:30)</c>; empty for no lines.</summary>
@@ -23,3 +26,10 @@ internal sealed record StoryRow(long At, string Text)
 
     public string ToLine() => $"{Time,9}  {Text}{(IsMarked ? "  <- no return" : "")}";
 }
+
+/// <summary>What the stage shows of a line of the trace, on the card of its node.</summary>
+/// <param name="Node">Where it happened.</param>
+/// <param name="Actor">An actor, a method, or a client.</param>
+/// <param name="Text">What that did.</param>
+/// <param name="Sending">Of a message that arrives: its sender and its type.</param>
+internal sealed record StageAction(string Node, string Actor, string Text, StageAction? Sending = null);

@@ -51,6 +51,6 @@ internal static class LiveFiles
     private static string Read(string path)
     {
         using var reader = typeof(LiveFiles).Assembly.GetManifestResourceStream(path) is { } file ? new StreamReader(file) : null;
-        return reader?.ReadToEnd() ?? ReportPage.Resource(path);
+        return reader?.ReadToEnd() ?? Applications.WebFiles.Read(path);
     }
 }

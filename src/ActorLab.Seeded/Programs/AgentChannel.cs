@@ -11,6 +11,9 @@ internal sealed class AgentChannel(SimulatedProcess process)
     /// <summary>For a node: the agent's settings.</summary>
     public string ConfigJson { get; init; } = "";
 
+    /// <summary>Whether the inspector keeps its history, for the stage of a report.</summary>
+    public bool IsInspected { get; init; }
+
     /// <summary>What a process of tests is to do; null for any other process.</summary>
     public TestTask? Test { get; init; }
 

@@ -134,17 +134,18 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
         var stripped = (byte[])assembly.Clone();
         Array.Clear(stripped, signature.RelativeVirtualAddress, signature.Size);
         symbols.ForEach(entry => Array.Clear(stripped, entry.DataPointer, entry.DataSize));
-        ClearLessons(image, stripped);
+        ClearTexts(image, stripped);
         return stripped;
     }
 
-    /// <summary>The page loads a lesson's text when it is opened. An embedded resource is its length, followed by its bytes.</summary>
-    private static void ClearLessons(PEReader image, byte[] assembly)
+    /// <summary>The page loads lessons and scripts as files. An embedded resource is its length, followed by its bytes.</summary>
+    private static void ClearTexts(PEReader image, byte[] assembly)
     {
         var metadata = image.GetMetadataReader();
         foreach (var resource in metadata.ManifestResources.Select(metadata.GetManifestResource))
         {
-            if (metadata.GetString(resource.Name).EndsWith(".lesson", StringComparison.Ordinal)
+            var name = metadata.GetString(resource.Name);
+            if ((name.EndsWith(".lesson", StringComparison.Ordinal) || name.StartsWith("Web/", StringComparison.Ordinal))
                 && image.PEHeaders.TryGetDirectoryOffset(image.PEHeaders.CorHeader!.ResourcesDirectory, out var resources))
             {
                 var start = resources + (int)resource.Offset;

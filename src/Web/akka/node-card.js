@@ -11,7 +11,7 @@ import { selfIn, toneOf } from "./words.js";
 /** @param {AkkaNode} node */
 function standingOf({ life, view }) {
   if (life === "down") return { text: "not running", tone: "dim" };
-  if (life !== "running" || !view) return { text: life, tone: "warn" };
+  if (life !== "running" || !view) return { text: life, tone: life === "running" ? "dim" : "warn" };
   const status = selfIn(view)?.status ?? (view.hasEnded ? "shutting down" : "not a member");
   return { text: status, tone: toneOf(status) };
 }

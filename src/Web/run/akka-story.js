@@ -43,6 +43,7 @@ export class AkkaStory extends HTMLElement {
     const entries = this.#chosen !== "Events" ? log.map(line => ({ at: line.at, log: line })) : events;
     update(this.#waits, explanation, () => explanation.map(sentence => make("p", {}, viewpointOf(sentence), sentence.text)));
     for (const tab of this.#tabs) tab.ariaCurrent = String(tab.textContent === this.#chosen);
+    this.#tabs[2].hidden = !this.#backend.scenario;
     if (this.#chosen === "Requests") {
       const operations = this.#backend.scenario?.operations;
       return update(this.#list, operations, () => operations?.map(operation => operationOf(operation, this.#backend.nameOf(operation.at))));

@@ -45,8 +45,8 @@ export class FollowedEntity {
       .flatMap(region => region.shards).filter(shard => shard.id === followed.shard).map(({ entities }) => ({ name, entities })) ?? []);
     const where = homes.map(home => home.name).join(" and ") || "no node";
     const steps = [...this.#steps].filter(([, at]) => at <= now).map(([step]) => step).slice(-MAX_STEPS);
-    update(this.element, [followed, where, steps], () => [make("b", {}, followed.entity), ` belongs to shard ${followed.shard}, on ${where}. Seen so far: `,
-      steps.join(" → "), " ", button("✕", () => this.follow(), { "aria-label": "Stop following" })]);
+    update(this.element, [followed, where, steps], () => [make("b", {}, followed.entity), ` belongs to shard ${followed.shard}, on ${where}. `,
+      steps.length > 0 && `Seen so far: ${steps.join(" → ")}`, " ", button("✕", () => this.follow(), { "aria-label": "Stop following" })]);
 
     // Only the present can be asked without running the cluster again.
     const news = JSON.stringify([homes, akka.entities.find(step => step.entity === followed.entity)]);

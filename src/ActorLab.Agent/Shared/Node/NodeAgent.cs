@@ -69,8 +69,7 @@ internal abstract class NodeAgent
     /// <summary>Whether the actor system runs, and the program's host has started all its services.</summary>
     public bool IsReady => (System is not null || !Config.HasCluster) && _isStarted();
 
-    /// <summary>Whether the inspector records events for somebody who may watch.</summary>
-    protected virtual bool KeepsHistory => true;
+    public virtual HistorySource History => HistorySource.EventStream;
 
     private static bool HasWebServer => AssemblyFallback.Has("Microsoft.AspNetCore.Hosting");
 
@@ -138,7 +137,7 @@ internal abstract class NodeAgent
         }
 
         Cluster = Cluster.Get(system);
-        View = new AkkaView(system, NameOf, KeepsHistory);
+        View = new AkkaView(system, NameOf, History);
         if (Cluster.Settings.MinNrOfMembers > Config.FirstNodes().Length)
         {
             AgentEvent.Refuse($"Its akka.cluster.min-nr-of-members is {Cluster.Settings.MinNrOfMembers}: start that many with --nodes.");

@@ -1,0 +1,32 @@
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>
+/// Adds the stage to the report of a failure. That takes a run of its own, so the inspector cannot change a verdict or a trace.
+/// </summary>
+internal static class StagedRun
+{
+    /// <param name="reported">The run that has written the report.</param>
+    /// <param name="job">What that run was asked to do.</param>
+    /// <param name="pool">Does the job again.</param>
+    /// <param name="view">Is told if the report stays as it is.</param>
+    /// <param name="stopped">Leaves the report as it is.</param>
+    public static async Task Add(StormOutcome reported, StormJob job, WorkerPool pool, ISearchView view, CancellationToken stopped)
+    {
+        if (reported is not { Record: { Verdict: RunVerdict.Broken, Folder: not null } record, Rows.Count: > 0 })
+        {
+            return;
+        }
+
+        job = job with { Inspection = Inspection.Repeatability };
+        var order = job.Report! with { ExpectedHash = record.TraceHash, StageTimes = [.. reported.Rows.Select(row => row.At)] };
+        StormOutcome? again = null;
+        var trouble = await SimulationTrouble.Of(
+            async () => again = await pool.Do(job with { Report = order }, stopped).ConfigureAwait(false), stopped).ConfigureAwait(false);
+        if (again?.Record.Folder is null)
+        {
+            view.Remark($"The report has no stage. {trouble ?? again!.Record.NotKept ?? Repeatability.Difference(reported, again)}");
+        }
+    }
+}
