@@ -18,6 +18,7 @@ internal sealed class ClusterEngine(Action<string> report)
     private const int MaxMomentsAtOnce = 20;
 
     private ClusterRun? _run;
+    private byte[]? _code;
 
     private LessonDesk Lessons => field ??= new((plan, _) => new ClusterLessonHost(plan, report));
 
@@ -25,7 +26,7 @@ internal sealed class ClusterEngine(Action<string> report)
 
     public object? Answer(JsonNode request) => request.Text("do") switch
     {
-        "use" => null,
+        "use" => Use(request.TextOrNull("assembly")),
         "open" => Open(request.Object("saved")),
         "settings" => Examine(request.TextOrNull("hocon")),
         "report" => new RunReport($"{Run.Now.TraceHash:x16}", Run.Now.Requests, [.. Run.Now.Path().SelectMany(moment => moment.News)]),
@@ -35,9 +36,17 @@ internal sealed class ClusterEngine(Action<string> report)
         var move => Move(move, request),
     };
 
-    private static SettingsReport Examine(string? hocon)
+    /// <summary>Says whose actors the next runs have: a reader's, or else the bank's.</summary>
+    private object? Use(string? assembly)
     {
-        var settings = new NodeSettings(hocon);
+        _code = assembly is null ? null : Convert.FromBase64String(assembly);
+        _run = null;
+        return null;
+    }
+
+    private SettingsReport Examine(string? hocon)
+    {
+        var settings = new NodeSettings(hocon, hasOwnCode: _code is not null);
         return new SettingsReport(settings.ForLink, settings.Used, settings.Ignored);
     }
 
@@ -47,7 +56,7 @@ internal sealed class ClusterEngine(Action<string> report)
         var branch = saved.Count("branch") ?? 0;
         var at = saved.Count("at") ?? int.MaxValue;
         string? trouble = null;
-        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")), report);
+        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")) with { Code = _code }, report);
         foreach (var moves in branches)
         {
             Run.GoTo(0);
@@ -56,6 +65,10 @@ internal sealed class ClusterEngine(Action<string> report)
                 try
                 {
                     Run.Restore(move);
+                }
+                catch (BadInput) when (_code is not null && Run.Now.Ending is not null)
+                {
+                    break; // The frame says why the run has ended.
                 }
                 catch (Exception error) when (error is BadInput or CommandFailed)
                 {

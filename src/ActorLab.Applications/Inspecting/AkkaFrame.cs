@@ -17,8 +17,11 @@ internal sealed record AkkaFrame(
     /// <summary>The nodes that get little processor time. Only the frames of an application tell.</summary>
     public string[]? Starved { get; init; }
 
-    /// <summary>What the actors and the journal hold. Only a lesson's run in the browser reads that.</summary>
+    /// <summary>What the actors and the journal hold. Only the browser reads that, for a lesson or a reader's code.</summary>
     public HeldValue[]? Values { get; init; }
+
+    /// <summary>What a reader's own actors have logged in the browser, the newest first; null for any other application.</summary>
+    public AkkaLogLine[]? OwnLog { get; init; }
 
     /// <summary>The parts of the stage that a lesson has introduced so far; null to show all.</summary>
     public string[]? Parts { get; init; }

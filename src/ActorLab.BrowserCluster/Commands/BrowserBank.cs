@@ -13,6 +13,11 @@ internal sealed class BrowserBank(Func<LiveCluster> reach) : IBankHost
     public Task<long?> Ask(string node, BankRequest request, TimeSpan limit, CancellationToken stopped)
     {
         var cluster = reach();
+        if (!cluster.Application.Takes(request.Name))
+        {
+            throw new CommandFailed($"This request calls {Application.SignatureOf(request.Name)}, which the class Branch lacks.");
+        }
+
         return cluster[node].Branch is null
             ? throw new CommandFailed($"The branch on {node} is not open yet.")
             : cluster.Customers.Ask(cluster[node], request, limit);

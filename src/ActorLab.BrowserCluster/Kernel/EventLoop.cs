@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using ActorLab.Seeded;
 using Akka.Actor;
 using Akka.Actor.Internal;
@@ -40,6 +41,9 @@ internal sealed class EventLoop
 
     /// <summary>The process whose step is running.</summary>
     public LoopProcess Process { get; private set; }
+
+    /// <summary>Whether the nodes run a reader's code, which <see cref="CodeGuard"/> watches.</summary>
+    public bool HasOwnCode { get; init; }
 
     public TimeSpan Now => new(_now);
 
@@ -93,7 +97,20 @@ internal sealed class EventLoop
         }
     }
 
-    public void AddToTrace(ulong value) => TraceHash = (TraceHash ^ value) * HashPrime;
+    /// <summary>A reader's messages name their assembly, which has another number in each run. So only their lengths repeat.</summary>
+    public void AddToTrace(ReadOnlySpan<byte> packet)
+    {
+        if (HasOwnCode)
+        {
+            AddToTrace((ulong)packet.Length);
+            return;
+        }
+
+        foreach (var word in MemoryMarshal.Cast<byte, ulong>(packet))
+        {
+            AddToTrace(word);
+        }
+    }
 
     /// <summary>
     /// Takes steps until the deadline, or until the condition holds. A step that blocks calls this too. The other work then runs on top
@@ -104,6 +121,7 @@ internal sealed class EventLoop
     {
         var process = Process;
         var caller = ThreadContext.Capture();
+        var blocked = CodeGuard.Place;
         var limit = _steps + MaxStepsAtOnce;
         new ThreadContext(null, null, null, NoContext).Restore();
         try
@@ -111,6 +129,11 @@ internal sealed class EventLoop
             while (isDone?.Invoke() != true && Next(deadline.Ticks) is { } work)
             {
                 Run(work);
+                if (HasOwnCode)
+                {
+                    CodeGuard.BetweenSteps(Now, blocked);
+                }
+
                 if (_steps > limit)
                 {
                     throw new TimeoutException($"The nodes took {MaxStepsAtOnce:N0} steps without a rest, which is too much for a page.");
@@ -123,6 +146,8 @@ internal sealed class EventLoop
             caller.Restore();
         }
     }
+
+    private void AddToTrace(ulong value) => TraceHash = (TraceHash ^ value) * HashPrime;
 
     private void Arm(TimeSpan delay, Work work) => _timers.Enqueue(work, _now + Math.Min(delay.Ticks, long.MaxValue / 2));
 

@@ -100,10 +100,26 @@ internal static unsafe class LoopHooks
     [Hook("System.Threading.Thread", "Sleep(Int32)")]
     public static void Sleep(int millis)
     {
-        if (millis > 1)
+        if (millis is > 1 or Timeout.Infinite)
         {
-            Loop.RunUntil(Loop.Now + TimeSpan.FromMilliseconds(millis));
+            Loop.RunUntil(Loop.Now + TimeSpan.FromMilliseconds((uint)millis));
         }
+    }
+
+    /// <summary>Semaphores and blocking collections wait here.</summary>
+    [Hook("System.Threading.Monitor", "Wait(Object,Int32)", IsBefore = true)]
+    public static void WaitForPulse(ref object gate, ref int millis) => CodeGuard.RefuseToWaitForThread();
+
+    [Hook("System.Threading.WaitHandle", "WaitOne()")]
+    public static bool WaitForHandle(object handle)
+    {
+        if (((WaitHandle)handle).WaitOne(0))
+        {
+            return true;
+        }
+
+        CodeGuard.RefuseToWaitForThread();
+        throw new TimeoutException("It waits for another thread, and a browser has none.");
     }
 
     [Hook($"{Cryptography}.MD5", "Create()", Cryptography)]

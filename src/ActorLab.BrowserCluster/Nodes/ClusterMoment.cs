@@ -19,6 +19,11 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         Faults = cluster.Faults;
         Bands = BandsAfter(before?.Bands ?? [], cluster);
         Verdicts = cluster.Users.Verdicts(Time);
+        if (cluster.Customers.Answers is { } answers)
+        {
+            Verdicts = [.. Verdicts, answers.Verdict(Time)];
+        }
+
         Periods = requests.Periods;
         Operations = requests.Last;
         Requests = new RequestTotals(requests.Answered, requests.Lost, requests.OutageSeconds, requests.Summary);
@@ -32,7 +37,8 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         Waiting = [.. cluster.Waiting];
         if (cluster.Nodes.FirstOrDefault(node => node.Failure is not null) is { } failed)
         {
-            Ending = $"{failed.Name} cannot start with these settings: {SafeText.Shorten(failed.Failure!, 300).TrimEnd('.')}.";
+            var cause = cluster.Application.Own is null ? "these settings" : "this code and these settings";
+            Ending = $"{failed.Name} cannot start with {cause}: {SafeText.Shorten(failed.Failure!, 300).TrimEnd('.')}.";
         }
     }
 

@@ -21,6 +21,12 @@ internal sealed record ClusterSetup(long Seed, int Nodes, int Accounts, int Rate
     /// <summary>What a lesson runs: the bank, or only Akka's replicator. Null outside lessons, where nobody reads the values.</summary>
     public string? Lesson { get; init; }
 
+    /// <summary>The assembly of a reader's actors; null for the bank. A link has their source instead.</summary>
+    public byte[]? Code { get; init; }
+
+    /// <summary>In a puzzle, the second from which every request must be answered.</summary>
+    public int? AnswersFrom { get; init; }
+
     public bool HasBank => Lesson != Replicator;
 
     /// <exception cref="BadInput">A number is out of range.</exception>
@@ -36,15 +42,25 @@ internal sealed record ClusterSetup(long Seed, int Nodes, int Accounts, int Rate
         return new ClusterSetup(json.Number("seed") ?? 1, values[0], values[1], values[2], json.TextOrNull("hocon"))
         {
             Lesson = json.TextOrNull("lesson"),
+            AnswersFrom = json.Count("answersFrom"),
         };
     }
 
-    public JsonObject ToJson() => new()
+    public JsonObject ToJson()
     {
-        ["name"] = Name,
-        ["seed"] = Seed,
-        ["values"] = new JsonObject { ["nodes"] = Nodes, ["accounts"] = Accounts, ["rate"] = Rate },
-        ["hocon"] = Hocon,
-        ["lesson"] = Lesson,
-    };
+        var json = new JsonObject
+        {
+            ["name"] = Name,
+            ["seed"] = Seed,
+            ["values"] = new JsonObject { ["nodes"] = Nodes, ["accounts"] = Accounts, ["rate"] = Rate },
+            ["hocon"] = Hocon,
+            ["lesson"] = Lesson,
+        };
+        if (AnswersFrom is { } second)
+        {
+            json["answersFrom"] = second;
+        }
+
+        return json;
+    }
 }

@@ -10,6 +10,7 @@ internal sealed class Customers
 {
     private const string Tickets = "tickets";
     private const int FirstAccounts = 30;
+    private const int MaxDraws = 100;
 
     /// <summary>A node gives up sooner, unless it is paused or dead.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3.5);
@@ -20,20 +21,26 @@ internal sealed class Customers
     private readonly EventLoop _loop;
     private readonly ClusterSetup _setup;
     private readonly AppWatch _watch;
+    private readonly Application _application;
     private Dice _dice;
     private bool _hasOpened;
 
-    public Customers(EventLoop loop, ClusterSetup setup, AppWatch watch)
+    public Customers(EventLoop loop, ClusterSetup setup, AppWatch watch, Application application)
     {
         _loop = loop;
         _setup = setup;
         _watch = watch;
+        _application = application;
+        Answers = setup.AnswersFrom is { } second ? new AnswerCheck(second) : null;
         _dice = new Dice(~(ulong)setup.Seed);
         if (setup.Rate > 0)
         {
             Arrive();
         }
     }
+
+    /// <summary>Null outside puzzles.</summary>
+    public AnswerCheck? Answers { get; }
 
     /// <summary>The nodes to which a load balancer would send requests.</summary>
     public List<RunningNode> Serving { get; set; } = [];
@@ -51,13 +58,13 @@ internal sealed class Customers
     {
         _loop.After(TimeSpan.FromSeconds(1.0 / _setup.Rate), _loop.Driver, Arrive);
         var node = Serving.ElementAtOrDefault((int)_dice.Below(Serving.Count));
-        var request = Draw();
+        var request = Enumerable.Range(0, MaxDraws).Select(_ => Draw()).FirstOrDefault(drawn => _application.Takes(drawn.Name));
         if (!_hasOpened && (Serving.Count >= _setup.Nodes || _loop.Now >= OpensBy))
         {
             Open();
         }
 
-        if (_hasOpened)
+        if (_hasOpened && request is not null)
         {
             Send(node, request);
         }
@@ -67,11 +74,16 @@ internal sealed class Customers
     private void Open()
     {
         _hasOpened = true;
-        for (var number = 0; number < Math.Min(_setup.Accounts, FirstAccounts) && Serving.Count > 0; number++)
+        if (Serving.Count == 0 || !_application.Takes("balance"))
+        {
+            return;
+        }
+
+        for (var number = 0; number < Math.Min(_setup.Accounts, FirstAccounts); number++)
         {
             var node = Serving[number % Serving.Count];
-            var account = $"account-{number}";
-            _loop.After(TimeSpan.FromMilliseconds(50 * number), node.Process, () => node.Branch!.BalanceOf(account));
+            var read = new BankRequest("balance", $"account-{number}");
+            _loop.After(TimeSpan.FromMilliseconds(50 * number), node.Process, () => _application.Serve(node.Branch!, read));
         }
     }
 
@@ -100,10 +112,9 @@ internal sealed class Customers
             return;
         }
 
-        var branch = limit is { } own ? node.Branch!.WithPatience(own) : node.Branch!;
         _loop.After(limit ?? Patience, _loop.Driver, () => End(Outcome.Unknown, $"{node.Name} did not answer."));
         _loop.Post(node.Process, new Action(() =>
-            branch.Serve(request.Name, request.Account, request.Amount).ContinueWith(Hear, TaskScheduler.Default)));
+            _application.Serve(node.Branch!, request, limit).ContinueWith(Hear, TaskScheduler.Default)));
 
         void Hear(Task<long> answer)
         {
@@ -123,6 +134,7 @@ internal sealed class Customers
             {
                 hasEnded = true;
                 _watch.End(pending, Reported.Now, outcome, text, reply);
+                Answers?.Ended(pending, Reported.Now, outcome);
                 ended?.Invoke(reply);
             }
         }

@@ -18,25 +18,35 @@ internal sealed class LiveCluster
     private readonly NodeSettings _settings;
     private readonly string[] _firstNodes;
     private readonly ClusterSetup _setup;
+    private readonly OwnActors? _own;
 
     /// <summary>Taken since the last look. A node's last one has the news of its end.</summary>
     private readonly List<NodeSnapshot> _snapshots = [];
 
     public LiveCluster(ClusterSetup setup, NodeSettings settings)
     {
-        Loop = new EventLoop(setup.Seed);
+        Application = new Application(setup.Code);
+        if (Application.Own is { } own)
+        {
+            _own = new OwnActors(own);
+            System.Console.SetOut(_own.Log);
+        }
+
+        Loop = new EventLoop(setup.Seed) { HasOwnCode = setup.Code is not null };
         SharedStatics.Reset(setup.Seed);
         AgentEvent.Sink = (kind, subject, text) =>
             _judges.Hear(NodeProcess.Current.Name, new AgentEvent(Reported.Now, kind, subject, text));
         CurrentProcess.Killer = () => Kill(this[NodeProcess.Current.Name]);
         Users = new AppWatch(_judges, startsEmpty: true);
-        Customers = new Customers(Loop, setup, Users);
+        Customers = new Customers(Loop, setup, Users, Application);
         _settings = settings;
         _setup = setup;
         Tuning = setup.HasBank ? BankTuning.None : NodeReplica.Tuning;
         _firstNodes = [.. NodeAddresses.Ports.Keys.Take(setup.Nodes)];
         Array.ForEach(_firstNodes, Start);
     }
+
+    public Application Application { get; }
 
     public EventLoop Loop { get; }
 
@@ -74,7 +84,7 @@ internal sealed class LiveCluster
 
     public void Start(string name)
     {
-        var node = new RunningNode(Loop, new NodeProcess(name, _listeners, _database));
+        var node = new RunningNode(Loop, new NodeProcess(name, _listeners, _database), Application, _own?.Log);
         _nodes[name] = node;
         Obey(Faults);
         Loop.After(Loop.DrawUpTo(StartsWithin), node.Process, () =>
@@ -131,7 +141,8 @@ internal sealed class LiveCluster
         return frame with
         {
             Starved = [.. living.Where(node => node.IsStarved).Select(node => node.Name)],
-            Values = _setup.Lesson is null ? null : HeldValues.Of(living, _database),
+            Values = ValuesOn(living),
+            OwnLog = _own?.Log.Lines,
         };
     }
 
@@ -142,6 +153,16 @@ internal sealed class LiveCluster
 
     private static SeenCluster ViewOf(AkkaNode node) => new(
         node.Name, node.View?.Gossip.Members.Select(member => new SeenMember(member.Node, member.Status, member.IsReachable)).ToList());
+
+    private HeldValue[]? ValuesOn(List<RunningNode> living)
+    {
+        if (_own is not null)
+        {
+            return [.. living.SelectMany(node => node.Membership is { System: var system } ? _own.On(node.Name, system) : [])];
+        }
+
+        return _setup.Lesson is null ? null : HeldValues.Of(living, _database);
+    }
 
     private void TakeSnapshot(RunningNode node)
     {

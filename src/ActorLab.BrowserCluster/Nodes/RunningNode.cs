@@ -8,7 +8,7 @@ using Akka.Configuration;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>A node of the bank, from the start of its process to its end.</summary>
-internal sealed class RunningNode(EventLoop loop, NodeProcess process)
+internal sealed class RunningNode(EventLoop loop, NodeProcess process, Application application, OwnLog? log)
 {
     /// <summary>Ends the slices of the present starvation when it is replaced; null if the node is not starved.</summary>
     private object? _starvation;
@@ -24,7 +24,7 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process)
     public Akka.Cluster.Cluster? Membership { get; private set; }
 
     /// <summary>Null until its actors have started.</summary>
-    public Branch? Branch { get; private set; }
+    public object? Branch { get; private set; }
 
     /// <summary>Null outside lessons, and until its actors have started.</summary>
     public NodeReplica? Replica { get; private set; }
@@ -54,11 +54,12 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process)
             View = new AkkaView(system, NodeAddresses.NameOf);
             EventTap.On(system, message => JudgedEvents.Tell(message, NodeAddresses.NameOf), JudgedEvents.Channels);
             JudgedEvents.TellOfShutdown(system);
+            log?.Watch(system, Name);
             Tick();
             judges.Hear(Name, JudgedEvents.SettingsOf(Membership, setup.Nodes));
             if (setup.HasBank)
             {
-                Branch = await Branch.Open(system).ConfigureAwait(false);
+                Branch = await application.Open(system).ConfigureAwait(false);
             }
 
             if (setup.Lesson is not null)

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using ActorLab.Agent;
 using Akka.Actor;
 using Akka.Configuration;
@@ -99,11 +98,7 @@ internal sealed class LoopTransport : Transport
                 return false;
             }
 
-            foreach (var word in MemoryMarshal.Cast<byte, ulong>(payload.Span))
-            {
-                _owner._loop.AddToTrace(word);
-            }
-
+            _owner._loop.AddToTrace(payload.Span);
             Peer.Expect(new InboundPayload(payload));
             return true;
         }

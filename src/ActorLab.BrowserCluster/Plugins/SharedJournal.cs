@@ -46,6 +46,9 @@ internal sealed class SharedJournal : AsyncWriteJournal
         return Task.CompletedTask;
     }
 
+    /// <summary>Nothing here queries by tag.</summary>
+    private static object EventOf(IPersistentRepresentation written) => written.Payload is Tagged tagged ? tagged.Payload : written.Payload;
+
     private void Append(AtomicWrite write)
     {
         var stored = _process.Database.Of(write.PersistenceId);
@@ -55,7 +58,7 @@ internal sealed class SharedJournal : AsyncWriteJournal
         }
 
         var rows = ((IEnumerable<IPersistentRepresentation>)write.Payload)
-            .Select(written => new StoredEvent(written.SequenceNr, written.WriterGuid, StoredValue.Of(_system, written.Payload))).ToList();
+            .Select(written => new StoredEvent(written.SequenceNr, written.WriterGuid, StoredValue.Of(_system, EventOf(written)))).ToList();
         stored.Events.AddRange(rows);
         stored.HighestNumber = write.HighestSequenceNr;
     }

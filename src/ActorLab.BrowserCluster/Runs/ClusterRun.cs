@@ -27,7 +27,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
     public ClusterRun(ClusterSetup setup, Action<string> report)
     {
         Setup = setup;
-        Settings = new NodeSettings(setup.Hocon);
+        Settings = new NodeSettings(setup.Hocon, hasOwnCode: setup.Code is not null);
         _report = report;
         _cluster = new LiveCluster(setup, Settings);
         _reached = new ClusterMoment(null, TimePasses, _cluster);
@@ -168,9 +168,19 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
             var next = TimeSpan.FromMicroseconds(((from.Time / ClusterMoment.Micros) + 1) * ClusterMoment.Micros);
             return Interpreter.Reenter(() =>
             {
+                CodeGuard.BeginMoment(next);
                 _cluster.Loop.RunUntil(next);
                 return new ClusterMoment(from, move, _cluster);
             });
+        }
+        catch (CodeHalted halted)
+        {
+            return new ClusterMoment(from, move, _cluster) { Ending = halted.Message };
+        }
+        catch (Exception error) when (Setup.Code is not null && error is not (TimeoutException or OutOfMemoryException))
+        {
+            var ending = $"The run was stopped, because {error.GetType().Name} was thrown outside any actor: {error.Message}";
+            return new ClusterMoment(from, move, _cluster) { Ending = SafeText.Shorten(ending, 400) };
         }
         catch (TimeoutException busy)
         {

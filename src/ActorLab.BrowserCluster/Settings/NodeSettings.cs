@@ -13,14 +13,15 @@ internal sealed class NodeSettings
     private readonly List<HoconSetting> _all;
 
     /// <param name="hocon">Null for the bank's own.</param>
+    /// <param name="hasOwnCode">Whether the reader's own actors run.</param>
     /// <exception cref="Console.BadInput">The text has a mistake, or Akka refuses a value.</exception>
-    public NodeSettings(string? hocon)
+    public NodeSettings(string? hocon, bool hasOwnCode = false)
     {
         _isEdited = hocon is not null;
         _all = HoconSetting.AllIn(hocon ?? BankSettings.Editable);
         foreach (var setting in _all)
         {
-            if (_isEdited && SettingRules.WhyIgnored(setting, _all) is { } ignored)
+            if (_isEdited && SettingRules.WhyIgnored(setting, _all, hasOwnCode) is { } ignored)
             {
                 Ignored.Add(ignored);
             }

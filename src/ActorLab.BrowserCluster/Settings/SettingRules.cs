@@ -35,8 +35,8 @@ internal static class SettingRules
             "akka.persistence.journal.", "akka.persistence.snapshot-store.", "akka.persistence.query.", "*.durable.", "*-plugin-id",
         ]),
         ("The page reads the log, at level INFO.", ["akka.loglevel", "akka.logger", "akka.stdout-", "akka.log-config-on-start"]),
-        ("The bank's actors run here, and not yours.",
-            ["akka.extensions", "akka.actor.serializers.", "akka.actor.serialization-", "akka.actor.deployment.", "akka.actor.mailbox."]),
+        ("The page does not load your types by name.",
+            ["akka.extensions", "akka.actor.serializers.", "akka.actor.serialization-", "akka.actor.mailbox."]),
         ("The page has no lease.", ["*.use-lease", "*.lease-implementation"]),
     ];
 
@@ -51,9 +51,14 @@ internal static class SettingRules
     public static Config OfBank { get; } = BankSettings.Fallback;
 
     /// <summary>Returns null if the setting takes effect.</summary>
-    public static IgnoredSetting? WhyIgnored(HoconSetting setting, List<HoconSetting> all)
+    public static IgnoredSetting? WhyIgnored(HoconSetting setting, List<HoconSetting> all, bool hasOwnCode)
     {
         var path = setting.Path;
+        if (Matches(path, ["akka.actor.deployment."]) && WhyOverridden(setting) is null)
+        {
+            return hasOwnCode ? null : new(setting.Key, setting.Line, IgnoredAs.Overridden, "The bank's actors run here, and not yours.");
+        }
+
         if (!Matches(path, ["akka.", "bank."]) || Matches(path, OtherModules))
         {
             var reason = AkkaKeys.Defaults.HasPath($"akka.{path}") ? $"Did you mean akka.{path}?" : "No module that runs here reads it.";

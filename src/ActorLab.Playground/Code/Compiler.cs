@@ -14,6 +14,9 @@ internal sealed class Compiler(Func<string, byte[]> read)
 {
     public const string ChangedPart = "ActorLab.Edited.Part";
 
+    /// <summary>The assembly of a reader's actors. The cluster puts another number into this name each time that it loads them.</summary>
+    public const string Actors = "Your00000000Actors";
+
     private const string Whole = "ActorLab.Edited";
     private const int MaxMistakes = 50;
 
@@ -37,6 +40,11 @@ internal sealed class Compiler(Func<string, byte[]> read)
         global using ActorLab.Core;
         global using ActorLab.Exercises;
         global using Timer = ActorLab.Core.Timer;
+        """;
+
+    private const string UsingsOfActors = """
+        global using System.IO;
+        global using System.Threading;
         """;
 
     /// <summary>Stands in for the command line, so that the same file runs here and with <c>dotnet run</c>.</summary>
@@ -63,8 +71,17 @@ internal sealed class Compiler(Func<string, byte[]> read)
     private static readonly string[] Libraries =
     [
         "System.Private.CoreLib", "System.Runtime", "System.Collections", "System.Collections.Immutable", "System.Collections.Concurrent",
-        "System.Linq", "System.Memory", "System.Text.Json", "System.Security.Cryptography", "System.IO.Hashing", "System.Runtime.Numerics",
-        "MemoryPack.Core", "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models",
+        "System.Linq", "System.Memory", "System.Text.Json", "System.Security.Cryptography", "System.Runtime.Numerics",
+    ];
+
+    private static readonly string[] LibrariesOfRoles =
+        ["System.IO.Hashing", "MemoryPack.Core", "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models"];
+
+    private static readonly string[] LibrariesOfActors =
+    [
+        "netstandard", "System.Console", "System.Linq.Expressions", "System.Private.Uri", "System.Text.RegularExpressions",
+        "System.Threading", "System.Threading.Channels", "Newtonsoft.Json", "Akka", "Akka.Remote", "Akka.Cluster", "Akka.Cluster.Tools",
+        "Akka.Cluster.Sharding", "Akka.Coordination", "Akka.DistributedData", "Akka.Persistence",
     ];
 
     private static readonly string[] LibrariesOfExhibits =
@@ -99,8 +116,13 @@ internal sealed class Compiler(Func<string, byte[]> read)
             return parts;
         }
 
-        var (assembly, mistakes) = Emit(Whole, kind, files, paths);
-        return (assembly is null ? null : new Compiled(LineMarks.Add(assembly, read)), mistakes);
+        var (assembly, mistakes) = Emit(kind == CodeKind.Actors ? Actors : Whole, kind, files, paths);
+        if (assembly is null)
+        {
+            return (null, mistakes);
+        }
+
+        return (new Compiled(kind == CodeKind.Actors ? GuardCalls.Add(assembly, read) : LineMarks.Add(assembly, read)), mistakes);
     }
 
     private static Mistake MistakeOf(Diagnostic diagnostic)
@@ -158,6 +180,7 @@ internal sealed class Compiler(Func<string, byte[]> read)
         {
             CodeKind.Own => CommandLine,
             CodeKind.Exercise => UsingsOfExercises,
+            CodeKind.Actors => UsingsOfActors,
             _ => usesExhibits ? "" : UsingsOfAlgorithms,
         };
         List<SyntaxTree> trees =
@@ -167,7 +190,8 @@ internal sealed class Compiler(Func<string, byte[]> read)
             nullableContextOptions: NullableContextOptions.Annotations, concurrentBuild: false, warningLevel: 0);
         var extensions = paths.Where(_ => kind == CodeKind.Classic).SelectMany(path => ExtensionClasses.In(files[path]))
             .Select(extension => extension.Class).ToSet();
-        var references = Libraries.Concat(usesExhibits ? LibrariesOfExhibits : [])
+        var references = Libraries
+            .Concat(kind == CodeKind.Actors ? LibrariesOfActors : LibrariesOfRoles.Concat(usesExhibits ? LibrariesOfExhibits : []))
             .Select(library => ReferenceTo(library, library is "ActorLab.Algorithms" or "ActorLab.Exhibits" ? extensions : []));
         using var image = new MemoryStream();
         _lastCompilation = _lastCompilation is { } last && last.AssemblyName == name && last.References.SequenceEqual(references)

@@ -13,6 +13,9 @@ internal enum CodeKind
 
     /// <summary>The solution of an exercise.</summary>
     Exercise,
+
+    /// <summary>An Akka.NET application for the cluster in the browser.</summary>
+    Actors,
 }
 
 /// <summary>Finds algorithms in assemblies.</summary>
@@ -25,6 +28,7 @@ internal static class Holders
         "classic" => CodeKind.Classic,
         "own" => CodeKind.Own,
         "exercise" => CodeKind.Exercise,
+        "actors" => CodeKind.Actors,
         _ => throw new FormatException("The code must be that of a classic, your own, or an exercise."),
     };
 

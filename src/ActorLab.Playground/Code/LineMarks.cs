@@ -11,14 +11,11 @@ internal static class LineMarks
     /// <param name="read">Gives the bytes of an assembly that it refers to, by name.</param>
     /// <param name="replacement">See <see cref="Compiled.Redirect"/>; null for none.</param>
     /// <returns>The same without symbols. It keeps its version id, by which files name the build that made them.</returns>
-    public static byte[] Add(byte[] assembly, Func<string, byte[]> read, byte[]? replacement = null)
+    public static byte[] Add(byte[] assembly, Func<string, byte[]> read, byte[]? replacement = null) =>
+        Rewriting.Apply(assembly, name => name == Compiler.ChangedPart ? replacement! : read(name), module => Mark(module, replacement));
+
+    private static void Mark(ModuleDefinition module, byte[]? replacement)
     {
-        using var resolver = new Resolver(name => name == Compiler.ChangedPart ? replacement! : read(name));
-        using var module = ModuleDefinition.ReadModule(new MemoryStream(assembly), new ReaderParameters
-        {
-            SymbolReaderProvider = new EmbeddedPortablePdbReaderProvider(),
-            AssemblyResolver = resolver,
-        });
         var ran = module.ImportReference(typeof(RanLines).GetMethod(nameof(RanLines.Ran)));
         foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(IsHandler))
         {
@@ -29,10 +26,6 @@ internal static class LineMarks
         {
             Compiled.Redirect(module, replacement);
         }
-
-        using var rewritten = new MemoryStream();
-        module.Write(rewritten);
-        return rewritten.ToArray();
     }
 
     /// <summary>A role can act only through its turn, so its handlers are the methods that get one.</summary>
@@ -47,15 +40,7 @@ internal static class LineMarks
         body.SimplifyMacros();
         foreach (var (instruction, point) in points)
         {
-            // Jumps lead to this instruction, so it becomes the first of the call, and a copy of it follows.
-            var copy = code.Create(OpCodes.Nop);
-            copy.OpCode = instruction.OpCode;
-            copy.Operand = instruction.Operand;
-            instruction.OpCode = OpCodes.Ldstr;
-            instruction.Operand = PathOf(point.Document.Url);
-            code.InsertAfter(instruction, copy);
-            code.InsertAfter(instruction, code.Create(OpCodes.Call, ran));
-            code.InsertAfter(instruction, code.Create(OpCodes.Ldc_I4, point.StartLine));
+            Rewriting.CallBefore(code, instruction, ran, PathOf(point.Document.Url), point.StartLine);
         }
 
         body.OptimizeMacros();
@@ -67,33 +52,5 @@ internal static class LineMarks
         var parts = document.Split('/', '\\');
         var project = Array.FindLastIndex(parts[..^1], part => part.StartsWith("ActorLab.", StringComparison.Ordinal));
         return string.Join('/', parts.Skip(project + 1));
-    }
-
-    /// <summary>Cecil reads other assemblies for the types of enums in constants and attributes.</summary>
-    private sealed class Resolver(Func<string, byte[]> read) : IAssemblyResolver
-    {
-        private readonly Dictionary<string, AssemblyDefinition> _known = [];
-
-        public AssemblyDefinition Resolve(AssemblyNameReference name)
-        {
-            if (!_known.TryGetValue(name.Name, out var assembly))
-            {
-                assembly =
-                    AssemblyDefinition.ReadAssembly(new MemoryStream(read(name.Name)), new ReaderParameters { AssemblyResolver = this });
-                _known[name.Name] = assembly;
-            }
-
-            return assembly;
-        }
-
-        public AssemblyDefinition Resolve(AssemblyNameReference name, ReaderParameters parameters) => Resolve(name);
-
-        public void Dispose()
-        {
-            foreach (var assembly in _known.Values)
-            {
-                assembly.Dispose();
-            }
-        }
     }
 }

@@ -21,6 +21,9 @@ internal static class AkkaPack
         "System.Configuration.ConfigurationManager", "ActorLab.Exhibits",
     ];
 
+    /// <summary>What a reader's actors may refer to, beside the assemblies that the exhibits use.</summary>
+    public static readonly string[] Modules = ["Akka.Cluster.Tools", "Akka.Cluster.Sharding", "Akka.Persistence", "Newtonsoft.Json"];
+
     public static List<SiteFile> WithHooks(List<SiteFile> files)
     {
         var folder = Directory.CreateTempSubdirectory("actorlab-hooks-");

@@ -3,14 +3,17 @@ using Mono.Cecil.Cil;
 
 namespace ActorLab.Playground;
 
-/// <summary>Lessons run with the whole pack. Without their hosts, the trimmer can leave the lab's commands out of the lean one.</summary>
+/// <summary>
+/// Lessons and the compiler run with the whole pack. Without them, the trimmer can leave the lab's commands out of the lean one.
+/// </summary>
 internal static class LeanEngine
 {
     /// <summary>No run needs these. Their methods are emptied, and their declarations stay for what refers to them.</summary>
-    private static readonly Type[] OnlyForLessons =
+    private static readonly Type[] OnlyInWhole =
     [
         typeof(LessonDesk), typeof(BrowserLessonHost), typeof(SimulatedLessonHost), typeof(SimulatedConsole), typeof(LabCommandRuns),
         typeof(ModelPalette), typeof(ModelSyntax), typeof(ModelWalk), typeof(RunCamera),
+        typeof(Compiler), typeof(GuardCalls), typeof(LineMarks), typeof(Rewriting),
     ];
 
     /// <param name="folder">Has the engine's assembly, and those that it refers to.</param>
@@ -20,7 +23,7 @@ internal static class LeanEngine
         using var resolver = new DefaultAssemblyResolver();
         resolver.AddSearchDirectory(folder);
         using var module = ModuleDefinition.ReadModule(path, new ReaderParameters { AssemblyResolver = resolver, InMemory = true });
-        foreach (var type in OnlyForLessons)
+        foreach (var type in OnlyInWhole)
         {
             Empty(module.GetType(type.FullName));
         }

@@ -14,7 +14,8 @@ namespace ActorLab.Playground;
 /// <remarks>
 /// The page starts with <c>runtime</c> and <c>lean</c>, which is trimmed to what the lab's own algorithms use. For a reader's code and for
 /// files it takes <c>whole</c> instead, and it adds the others when the engine misses one of their assemblies.
-/// Akka.Cluster runs on <c>runtime</c> and <c>akka</c> alone.
+/// Akka.Cluster runs on <c>runtime</c> and <c>akka</c> alone. A reader's actors need nothing to be trimmed: they are compiled against
+/// <c>exhibits</c> and <c>akka-modules</c>, and run with <c>akka-host</c> too, whose hooked assemblies replace those of <c>whole</c>.
 /// Size does not matter on loopback, so only a published site is trimmed and compressed.
 /// </remarks>
 internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
@@ -62,6 +63,8 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
             ("runtime", runtime), ("whole", whole), ("signatures", signatures),
             ("exhibits", FilesOf(Exhibits)), ("commands", FilesOf(CommandLine)), ("compiler", FilesOf(Compiler)),
             ("akka", [.. whole.Where(file => file.Name != NotInLean), .. FilesOf(AkkaPack.Assemblies)]),
+            ("akka-modules", FilesOf(AkkaPack.Modules)),
+            ("akka-host", [.. whole, .. FilesOf(AkkaPack.Assemblies.Except([.. AkkaPack.Modules, .. Exhibits, .. Signatures]))]),
         ];
         return new JsonObject(packs.Select(pack => KeyValuePair.Create(pack.Name, (JsonNode?)Add(pack.Name, pack.Files))));
 
@@ -77,22 +80,31 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
         if (isPublished)
         {
             // The trimmer uses one processor, so it runs while the puzzles are solved.
-            var pack = Task.Run(() => inputs.Cache.Get(name, hash, () => Smallest(name, files)));
+            var pack = Task.Run(() => inputs.Cache.Get(name, hash, () => Smallest(name, Hooked(name, files))));
             site.Add(path, pack.GetAwaiter().GetResult);
         }
         else
         {
-            site.Add(path, () => Compress(name == "akka" ? AkkaPack.WithHooks(files) : files, CompressionLevel.NoCompression));
+            site.Add(path, () => Compress(Hooked(name, files), CompressionLevel.NoCompression));
         }
 
-        var assemblies = files.Where(file => name is not ("lean" or "akka") && file.Name.EndsWith(".dll", StringComparison.Ordinal));
+        var isAddedOnDemand = name is not ("lean" or "akka" or "akka-modules" or "akka-host");
+        var assemblies = files.Where(file => isAddedOnDemand && file.Name.EndsWith(".dll", StringComparison.Ordinal));
         return new JsonObject { ["file"] = path, ["assemblies"] = assemblies.ToJson(file => Path.GetFileNameWithoutExtension(file.Name)) };
     }
+
+    private static List<SiteFile> Hooked(string name, List<SiteFile> files) => name switch
+    {
+        "akka" => AkkaPack.WithHooks(files),
+        "akka-host" => AkkaPack.WithHooks(files)
+            .FindAll(file => !files.Contains(file) || AkkaPack.Assemblies.Contains(Path.GetFileNameWithoutExtension(file.Name))),
+        _ => files,
+    };
 
     private byte[] Smallest(string name, List<SiteFile> files) => name switch
     {
         "lean" => Trimmed(files, Untrimmed, keepsLessons: false),
-        "akka" => Trimmed(AkkaPack.WithHooks(files), AkkaPack.Untrimmed),
+        "akka" => Trimmed(files, AkkaPack.Untrimmed),
         "runtime" => Compress(files, CompressionLevel.SmallestSize),
         _ => Compress(files, CompressionLevel.Optimal),
     };

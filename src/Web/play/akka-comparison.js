@@ -82,8 +82,8 @@ function tableOf(sides, outcomes) {
     [...outcomes[0].results.keys()].map((name, place) => row(name, outcomes.map(outcome => [...outcome.results.values()][place]))));
 }
 
-/** @type {(saved: import("./types.js").Saved, edited: Setup) => Promise<void>} */
-export async function openAkkaComparison({ setup, branches = [], branch = 0 }, edited) {
+/** @type {(saved: import("./types.js").Saved, edited: Setup, compiled?: import("./types.js").Compiled) => Promise<void>} */
+export async function openAkkaComparison({ setup, branches = [], branch = 0 }, edited, compiled) {
   const moves = branches[branch] ?? [];
   const commands = moves.filter(move => move.includes(" "));
   const end = Math.max(...moves.map(timeOf), Math.max(0, ...commands.map(timeOf)) + SECONDS_AFTER_FAULTS * 1e6);
@@ -104,6 +104,7 @@ export async function openAkkaComparison({ setup, branches = [], branch = 0 }, e
     }
   });
   try {
+    if (compiled) await Promise.all(sides.map(side => side.backend.useCode(compiled)));
     await Promise.all(sides.map(side => side.play([...commands, `@${end}`])));
     for (const extra of EXTRA_SECONDS) {
       if (!sheet.open || !sides.some(side => side.isCountingDown)) break;

@@ -25,7 +25,7 @@ function draft(text) {
 }
 
 export class AkkaSettings extends HTMLElement {
-  opener = button("Settings", () => this.#show(Boolean(this.hidden)), { "aria-keyshortcuts": "s", "aria-pressed": "false" });
+  opener = button("Settings", () => this.show(Boolean(this.hidden)), { "aria-keyshortcuts": "s", "aria-pressed": "false" });
   #place = make("div", { class: "editor" });
   #results = make("div", { "class": "results scroll", "tabindex": 0, "aria-live": "polite" });
   #numbers = make("form", { class: "buttons numbers" });
@@ -64,11 +64,11 @@ export class AkkaSettings extends HTMLElement {
     this.#editor?.then(editor => editor.forget(), () => {});
     put(this.#numbers);
     put(this.#results, make("p", { class: "hint" }, HINT));
-    this.#show(isShown);
+    this.show(isShown);
   }
 
   /** @param {boolean} isShown */
-  async #show(isShown) {
+  async show(isShown) {
     this.hidden = !isShown;
     this.opener.ariaPressed = String(isShown);
     if (!isShown) return;
@@ -92,7 +92,7 @@ export class AkkaSettings extends HTMLElement {
   #run(keepsFaults) {
     const wasWaiting = !this.#backend.frame;
     this.#submit(async setup => {
-      if (await this.#actions.run(setup, keepsFaults) && wasWaiting) this.#show(false);
+      if (await this.#actions.run(setup, keepsFaults) && wasWaiting) this.show(false);
     });
   }
 

@@ -10,9 +10,9 @@ export class Stopped extends Lost {}
 
 class NeedsPack extends Error {}
 
-/** @param {string} error What the worker has caught. */
-const crashed = error =>
-  new Lost(`The engine crashed, and was stopped (${error.slice(0, 200)}): a role may have filled its memory or its stack.`);
+/** @type {(error: string, culprit: string) => Lost} The error is what the worker has caught. */
+const crashed = (error, culprit) =>
+  new Lost(`The engine crashed, and was stopped (${error.slice(0, 200)}): ${culprit} may have filled its memory or its stack.`);
 
 /** @typedef {Record<string, unknown>} Request */
 /** @typedef {{seconds?: number, onProgress?: (text: string) => void}} Patience Without seconds, it waits until it is stopped. */
@@ -144,7 +144,9 @@ export class Engine {
       this.#giveUp = reject;
       this.#port?.then(port => {
         if (this.#frame !== frame) return;
-        const cause = this.packs.has("akka") ? "the settings may keep the nodes busy" : "a role may loop for ever";
+        const hasActors = this.packs.has("akka-host");
+        const culprit = hasActors ? "an actor" : "a role";
+        const cause = this.packs.has("akka") ? "the settings may keep the nodes busy" : `${culprit} may loop for ever`;
         const late = new Lost(`The engine did not answer within ${seconds} s, and was stopped: ${cause}.`);
         const wait = () => {
           clearTimeout(timer);
@@ -153,10 +155,10 @@ export class Engine {
         wait();
         port.onmessage = ({ data }) => {
           if (this.#frame !== frame) return;
-          if (data.progress && this.packs.has("akka")) wait(); // A long run of Akka takes minutes to open.
+          if (data.progress && (hasActors || this.packs.has("akka"))) wait(); // A long run of Akka takes minutes to open.
           if (data.progress) onProgress?.(data.progress);
           else if (data.misses) this.#addPackOf(data.misses);
-          else if (data.crash) this.#end(crashed(data.crash));
+          else if (data.crash) this.#end(crashed(data.crash, culprit));
           else resolve(parse(data.answer));
         };
         port.postMessage(JSON.stringify(request));

@@ -50,7 +50,7 @@ async function inflate(letters) {
  * @param {Link} link
  */
 function isSound({ saved, folder, edits = {}, puzzle = "" }) {
-  const hasFolder = typeof folder?.name === "string" && ["classic", "model", "own", "exercise"].includes(folder.kind);
+  const hasFolder = typeof folder?.name === "string" && ["classic", "model", "own", "exercise", "actors"].includes(folder.kind);
   return (folder ? hasFolder : saved) && (!saved || typeof saved.setup?.name === "string") && typeof puzzle === "string"
     && [...Object.values(edits), saved?.setup.hocon ?? ""].every(text => typeof text === "string");
 }
@@ -93,6 +93,13 @@ function scenarioNamed(typed) {
   return found ? [found, ...mutant].join(":") : typed;
 }
 
+/** @type {(name: string) => Promise<Link>} The name is that of an application or a question, or empty. */
+async function linkOfAkka(name) {
+  const saved = { setup: { name: AKKA } };
+  if (index.actors.some(known => known.name === name)) return { saved, folder: { kind: "actors", name }, showsCode: true };
+  return name ? await linkOfQuestion(name) : { saved };
+}
+
 /**
  * @param {string} fragment Without its #.
  * @returns {Promise<Link>}
@@ -102,7 +109,7 @@ export async function readLink(fragment) {
   const first = typed.toLowerCase();
   if (first === VERSION) return await unpack(second);
   if (/^\d+$/.test(first)) throw new Error("This link was made by a newer playground than this one.");
-  if (NAMES_OF_AKKA.includes(slugOf(first))) return second ? await linkOfQuestion(slugOf(second)) : { saved: { setup: { name: AKKA } } };
+  if (NAMES_OF_AKKA.includes(slugOf(first))) return await linkOfAkka(slugOf(second));
   if (first === "own") return { folder: { kind: "own", name: "own" } };
   if (first === "exercise") return { folder: { kind: "exercise", name: slugOf(second) } };
   if (first === "figure") return await figureOf(slugOf(second));

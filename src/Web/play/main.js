@@ -131,15 +131,17 @@ class Playground {
   async #openRun(link, resumes, left) {
     const tests = testsForRun(link.saved?.setup.name ?? "");
     const isShared = link.saved && /^#(\d+|figure)\//i.test(location.hash);
-    if (link.saved?.setup.name === AKKA && !link.folder) {
+    if (link.folder ? link.folder.kind === "actors" : link.saved?.setup.name === AKKA) {
       const { AkkaPlayer } = await import("./akka-player.js");
       if (left.aborted) return false;
       this.#akka ??= new AkkaPlayer(this.#player.notice);
       this.#history.watch(this.#akka.backend);
       this.#show(this.#akka);
-      this.#tabs.show("Explore", tests);
+      this.#tabs.show("Explore", tests, this.#akka.codeOpener);
       document.title = `Akka.Cluster · ${TITLE}`;
-      return this.#akka.open(isShared ? { saved: link.saved } : link, { isTrusted: resumes || !isShared || !this.#detour.hidden });
+      const codeKey = link.edits || (isShared && link.folder) ? hashOf(location.hash) : undefined;
+      const isTrusted = resumes || !isShared || !this.#detour.hidden;
+      return this.#akka.open(isShared ? { ...link, question: undefined } : link, { isTrusted, codeKey });
     }
     const showsFigure = isShared || this.#isEmbedded ? !link.hidesFigure : undefined;
     this.#show(this.#player);

@@ -53,6 +53,12 @@ export class Sources {
     return true;
   }
 
+  /** @param {string} path Of a file that the work has just got. */
+  add(path) {
+    this.chooser.append(make("option", { value: path }, path));
+    this.#choose(path);
+  }
+
   /** @type {(type: string) => boolean} Shows the file of a class, if the work has it. */
   tryToShow(type) {
     const declaration = new RegExp(`class ${type.replace(/\W/g, "")}[(<]`);

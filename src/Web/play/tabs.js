@@ -33,8 +33,8 @@ export class TopicTabs extends HTMLElement {
       topic.name === AKKA && current === "Explore" ? undefined : make("b", {}, topic.title),
       tab("Tour", lesson && `#lesson/${lesson}`),
       tab("Explore", `#${topic.opens}`),
-      tab("Puzzles", puzzlesOf(topic).length > 0 && `#puzzles/${topic.name}`),
-      codeOpener ?? tab("Code", topic.name !== AKKA && `#code/${topic.opens}`),
+      tab("Puzzles", (topic.name === AKKA || puzzlesOf(topic).length > 0) && `#puzzles/${topic.name}`),
+      codeOpener ?? tab("Code", `#code/${topic.opens}`),
       tab("Read", chapterOf(lesson)),
     ]);
   }

@@ -3,7 +3,7 @@
 /**
  * @typedef {{name: string, steered?: boolean, values?: Record<string, number>, seed?: number, faults?: string, users?: string,
  *   millis?: number, world?: Record<string, number | boolean>, file?: string, origin?: object, hocon?: string,
- *   properties?: string[], cluster?: object}} Setup
+ *   properties?: string[], cluster?: object, answersFrom?: number}} Setup
  * @typedef {{setup: Setup, branches?: string[][], branch?: number, at?: number}} Saved A run, as links keep it.
  * @typedef {{holds?: boolean, sentence: string, way: string[], values: string[]}} Answer What the checker found.
  * @typedef {{file: string, line: number, column: number, endLine: number, endColumn: number, text: string}} Mistake
@@ -20,7 +20,7 @@
  * @typedef {{file: string, assemblies: string[]}} Pack
  * @typedef {{holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
  *   chapters: {title: string, topics: Topic[]}[], paths: Path[], featured: Record<string, Record<string, string>>,
- *   course: {lesson: string, topic: string, chapter: string}[], readings: string[],
+ *   course: {lesson: string, topic: string, chapter: string}[], readings: string[], actors: {name: string}[],
  *   lessons: {name: string, title: string, steps: number}[], packs: Record<string, Pack>}} Index
  *   `featured` has the titles of puzzles, by topic and mutant. `readings` are the names that may follow #read/.
  * @typedef {{name: string, title: string, summary: string, lessons: string[], finale: {href: string, title: string}}} Path
@@ -31,7 +31,10 @@
  * @typedef {{name: string, topic: string, title: string, answer: string, values?: Record<string, number>, settings?: string[],
  *   script: string[], shows: string}} Question About Akka.Cluster. Each line of its script is a time in seconds and a command, and the last
  *   has only a time. A spec looks for the words of `shows` on the page.
- * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own or exercise.
+ * @typedef {{name: string, title: string, summary: string, values?: Record<string, number>, settings?: string[], script?: string[],
+ *   answersFrom?: number, hint?: string, fix?: {file: string, wrong: string, right: string}}} Application
+ *   Actors that a reader can edit. One with a script, like that of a question, is a puzzle.
+ * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own, exercise or actors.
  * @typedef {{saved?: Saved, folder?: Folder, edits?: Record<string, string>, puzzle?: string, shows?: string[], valency?: boolean,
  *   hidesFigure?: boolean, showsCode?: boolean, question?: Question}} Link
  *   What an address asks for. A figure of the course `shows` the figures with these titles.

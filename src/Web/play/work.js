@@ -2,7 +2,7 @@
 import { index, loadJson } from "./site.js";
 
 /** @type {Record<string, string>} What the file of a folder's sources ends in. */
-const ENDINGS = { classic: "json", own: "json", model: "model.json", exercise: "exercise.json" };
+const ENDINGS = { classic: "json", own: "json", model: "model.json", exercise: "exercise.json", actors: "actors.json" };
 
 /** @param {string} path */
 export const isSource = path => path.endsWith(".cs");
@@ -15,7 +15,8 @@ export class Work {
    * @param {Record<string, string>} [linkEdits]
    */
   constructor(folder, notice, ofLink = "", linkEdits = {}) {
-    const known = { classic: index.algorithms, model: index.models, exercise: index.exercises, own: [{ name: "own" }] }[folder.kind];
+    const { algorithms, models, exercises, actors } = index;
+    const known = { classic: algorithms, model: models, exercise: exercises, actors, own: [{ name: "own" }] }[folder.kind];
     if (!known?.some(one => one.name === folder.name)) throw new Error(`The playground has nothing called “${folder.name.slice(0, 60)}”.`);
     this.folder = folder;
     this.notice = notice;

@@ -14,9 +14,9 @@ const viewpointOf = ({ side, text }) => side.length > 0 && !side.includes(text.r
 
 export class AkkaStory extends HTMLElement {
   #waits = make("div", { "class": "waits scroll", "tabindex": 0, "role": "group", "aria-label": "What the cluster is waiting for" });
-  #tabs = ["Events", "Akka's log", "Requests"].map(name => button(name, () => this.#choose(name)));
+  #tabs = ["Events", "Your log", "Akka's log", "Requests"].map(name => button(name, () => this.#choose(name)));
   #list = make("ol", { "class": "scroll", "tabindex": 0, "data-empty": "Nothing yet." });
-  #chosen = "Events";
+  #chosen = "";
   #backend;
 
   /** @param {import("./backend.js").Backend} backend */
@@ -38,13 +38,17 @@ export class AkkaStory extends HTMLElement {
     const akka = this.#backend.frame?.akka;
     this.hidden = !akka;
     if (!akka) return;
-    const { explanation, events, log } = akka;
+    const { explanation, events, log, ownLog } = akka;
+    const isOffered = this.#chosen && (ownLog || this.#chosen !== "Your log");
+    const shown = isOffered ? this.#chosen : ownLog?.length ? "Your log" : "Events";
+    const lines = shown === "Your log" && ownLog ? ownLog : log;
+    this.#tabs[1].hidden = !ownLog;
     /** @type {{at: number, text?: string, kind?: string, log?: LogLine}[]} */
-    const entries = this.#chosen !== "Events" ? log.map(line => ({ at: line.at, log: line })) : events;
+    const entries = shown !== "Events" ? lines.map(line => ({ at: line.at, log: line })) : events;
     update(this.#waits, explanation, () => explanation.map(sentence => make("p", {}, viewpointOf(sentence), sentence.text)));
-    for (const tab of this.#tabs) tab.ariaCurrent = String(tab.textContent === this.#chosen);
-    this.#tabs[2].hidden = !this.#backend.scenario;
-    if (this.#chosen === "Requests") {
+    for (const tab of this.#tabs) tab.ariaCurrent = String(tab.textContent === shown);
+    this.#tabs[3].hidden = !this.#backend.scenario;
+    if (shown === "Requests") {
       const operations = this.#backend.scenario?.operations;
       return update(this.#list, operations, () => operations?.map(operation => operationOf(operation, this.#backend.nameOf(operation.at))));
     }

@@ -63,7 +63,8 @@
  * @typedef {{id: number, parent: number, depth: number, isHead: boolean}} TreePlace
  * @typedef {{from: string, number?: number}} SenderFrame
  * @typedef {{now: number, nodes: AkkaNode[], singletons: SingletonFrame[], explanation: AkkaSentence[], events: AkkaEvent[],
- *   log: AkkaLogLine[], entities: EntityStep[], starved?: string[], values?: HeldValue[], parts?: string[]}} AkkaFrame
+ *   log: AkkaLogLine[], entities: EntityStep[], starved?: string[], values?: HeldValue[], ownLog?: AkkaLogLine[],
+ *   parts?: string[]}} AkkaFrame
  * @typedef {{forLink?: string, used: HoconSetting[], ignored: IgnoredSetting[]}} SettingsReport
  * @typedef {{traceHash: string, requests: RequestTotals, events: AkkaEvent[]}} RunReport
  * @typedef {{name: string, life: string, isStale: boolean, view?: NodeSnapshot}} AkkaNode

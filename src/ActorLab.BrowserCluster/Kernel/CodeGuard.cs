@@ -1,0 +1,117 @@
+namespace ActorLab.BrowserCluster;
+
+/// <summary>
+/// Ends a run in which a reader's code would keep the page's only thread. The compiler adds the calls of the public methods. The limits
+/// count work and virtual time, so a run ends at the same place in every browser.
+/// </summary>
+public static class CodeGuard
+{
+    private const int MaxRoundsInStep = 5_000_000;
+    private const int MaxStepsAtOneTime = 5_000;
+    private const int MaxBlockedSeconds = 20;
+
+    /// <summary>The interpreter's stack has a megabyte.</summary>
+    private const int MaxStackBytes = 400_000;
+
+    private static (string File, int Line) _place = ("", 0);
+    private static string? _ending;
+    private static TimeSpan _momentEnd;
+    private static TimeSpan _stepTime;
+    private static long _stackStart;
+    private static int _rounds;
+    private static int _stepsAtOneTime;
+
+    /// <summary>Whether the present step has run any of the reader's code.</summary>
+    internal static bool HasRunInStep { get; private set; }
+
+    /// <summary>Where the reader's code was last seen in the present step; null if it has not run.</summary>
+    internal static (string File, int Line)? Place => HasRunInStep ? _place : null;
+
+    public static void Enter(string file, int line)
+    {
+        MayBlock(file, line);
+        if (Math.Abs(StackPosition() - _stackStart) > MaxStackBytes)
+        {
+            Halt(_place, "has filled the stack: look for a method that calls itself without end");
+        }
+    }
+
+    public static void Repeat(string file, int line)
+    {
+        if (++_rounds > MaxRoundsInStep || _ending is not null)
+        {
+            Halt((file, line), $"is still in a loop after {MaxRoundsInStep:N0} rounds: a handler must return, so repeat work with a timer");
+        }
+    }
+
+    public static void MayBlock(string file, int line)
+    {
+        _place = (file, line);
+        HasRunInStep = true;
+    }
+
+    public static void StartThread(string file, int line) =>
+        Halt((file, line), "starts a thread, which a browser cannot do: use a child actor, or Task.Run with PipeTo");
+
+    internal static void BeginMoment(TimeSpan end)
+    {
+        _momentEnd = end;
+        _ending = null;
+        _stepsAtOneTime = 0;
+        _stackStart = StackPosition();
+        HasRunInStep = false;
+    }
+
+    /// <summary>Akka catches what an actor throws, so the event loop must ask.</summary>
+    /// <param name="now">The time.</param>
+    /// <param name="blocked">The reader's code that waits while these steps run, if any does.</param>
+    internal static void BetweenSteps(TimeSpan now, (string File, int Line)? blocked)
+    {
+        if (_ending is not null)
+        {
+            throw new CodeHalted(_ending);
+        }
+
+        if (now != _stepTime)
+        {
+            _stepTime = now;
+            _stepsAtOneTime = 0;
+        }
+
+        if (HasRunInStep && ++_stepsAtOneTime > MaxStepsAtOneTime)
+        {
+            Halt(_place, "is in a loop of messages or restarts, and time passes only when all actors rest: pace it with a timer");
+        }
+
+        if (blocked is { } place && (now - _momentEnd).TotalSeconds > MaxBlockedSeconds)
+        {
+            Halt(place, $"has blocked the page's only thread for {MaxBlockedSeconds} s: use await in an async handler, or PipeTo");
+        }
+
+        _rounds = 0;
+        HasRunInStep = false;
+    }
+
+    internal static void RefuseToWaitForThread()
+    {
+        if (Place is { } place)
+        {
+            Halt(place, "blocks until another thread signals, and a browser has none: wait for a message, or await a task");
+        }
+    }
+
+    private static void Halt((string File, int Line) place, string reason)
+    {
+        _ending ??= $"The run was stopped, because line {place.Line} of {place.File} {reason}.";
+        throw new CodeHalted(_ending);
+    }
+
+    private static unsafe long StackPosition()
+    {
+        byte local = 0;
+        return (long)&local;
+    }
+}
+
+/// <summary>Its message says why <see cref="CodeGuard"/> has ended the run.</summary>
+internal sealed class CodeHalted(string message) : Exception(message);

@@ -1,0 +1,36 @@
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>The property that a puzzle adds. Without it, an actor that never replies would pass, because it acknowledges nothing.</summary>
+internal sealed class AnswerCheck(int fromSecond)
+{
+    private const string Name = "Requests Are Answered";
+
+    private readonly string _claim = $"Every request that begins after {fromSecond} s is answered.";
+    private LiveVerdict? _broken;
+    private long _answered;
+
+    public void Ended(Applications.PendingRequest pending, long now, Outcome outcome)
+    {
+        if (pending.Began < fromSecond * 1_000_000L)
+        {
+            return;
+        }
+
+        if (outcome == Outcome.Ok)
+        {
+            _answered++;
+        }
+        else
+        {
+            var sentence = $"The request “{pending.Request.Text}” at {ClusterMoment.NameOf(pending.Began)} got no answer.";
+            _broken ??= new(Name, _claim, RunVerdict.Broken, now, sentence);
+        }
+    }
+
+    public LiveVerdict Verdict(long now) => _broken ?? (_answered == 0
+        ? new(Name, _claim, RunVerdict.NotReached, 0, "No such request has ended yet.")
+        : new(Name, _claim, RunVerdict.Holds, now, $"{Counted.Of(_answered, "request")} answered."));
+}

@@ -1,0 +1,60 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+using Mono.Cecil.Rocks;
+
+namespace ActorLab.Playground;
+
+/// <summary>
+/// Rewrites a reader's actors so that they call the cluster's <c>CodeGuard</c> when they enter a method, repeat a loop, may block, or
+/// start a thread. The compiler's worker does not have that class, so it is referred to by name.
+/// </summary>
+internal static class GuardCalls
+{
+    public static byte[] Add(byte[] assembly, Func<string, byte[]> read) => Rewriting.Apply(assembly, read, module =>
+    {
+        var cluster = new AssemblyNameReference("ActorLab.BrowserCluster", typeof(GuardCalls).Assembly.GetName().Version);
+        module.AssemblyReferences.Add(cluster);
+        var guard = new TypeReference(cluster.Name, "CodeGuard", module, cluster);
+        foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody))
+        {
+            Guard(method, guard);
+        }
+    });
+
+    private static void Guard(MethodDefinition method, TypeReference guard)
+    {
+        var points = method.DebugInformation.SequencePoints.Where(point => !point.IsHidden).ToList();
+        if (points.Count == 0)
+        {
+            return;
+        }
+
+        var body = method.Body;
+        var calls = new List<(Instruction Before, string Check, SequencePoint Place)>();
+        foreach (var instruction in body.Instructions)
+        {
+            if (CheckFor(instruction) is { } check)
+            {
+                calls.Add((instruction, check, points.FindLast(point => point.Offset <= instruction.Offset) ?? points[0]));
+            }
+        }
+
+        calls.Add((body.Instructions[0], "Enter", points[0]));
+        var types = method.Module.TypeSystem;
+        body.SimplifyMacros();
+        foreach (var (before, check, place) in calls)
+        {
+            var called = new MethodReference(check, types.Void, guard) { Parameters = { new(types.String), new(types.Int32) } };
+            Rewriting.CallBefore(body.GetILProcessor(), before, called, place.Document.Url, place.StartLine);
+        }
+    }
+
+    private static string? CheckFor(Instruction instruction) => instruction.Operand switch
+    {
+        Instruction target when target.Offset <= instruction.Offset => "Repeat",
+        _ when instruction.Previous?.OpCode.OpCodeType == OpCodeType.Prefix => null,
+        MethodReference { Name: "Start" or "UnsafeStart", DeclaringType.FullName: "System.Threading.Thread" } => "StartThread",
+        MethodReference { Name: "Wait" or "WaitAll" or "WaitAny" or "WaitOne" or "Sleep" or "get_Result" or "GetResult" } => "MayBlock",
+        _ => null,
+    };
+}

@@ -1,0 +1,65 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+
+namespace ActorLab.Playground;
+
+/// <summary>Adds calls to compiled code, each of which names its place in the source.</summary>
+internal static class Rewriting
+{
+    /// <summary>Changes an assembly that has its symbols embedded, and returns it without them.</summary>
+    public static byte[] Apply(byte[] assembly, Func<string, byte[]> read, Action<ModuleDefinition> change)
+    {
+        using var resolver = new Resolver(read);
+        using var module = ModuleDefinition.ReadModule(new MemoryStream(assembly), new ReaderParameters
+        {
+            SymbolReaderProvider = new EmbeddedPortablePdbReaderProvider(),
+            AssemblyResolver = resolver,
+        });
+        change(module);
+        using var rewritten = new MemoryStream();
+        module.Write(rewritten);
+        return rewritten.ToArray();
+    }
+
+    /// <summary>Calls a static method that takes a file and a line. The body must have no short jumps.</summary>
+    public static void CallBefore(ILProcessor code, Instruction instruction, MethodReference called, string file, int line)
+    {
+        // Jumps lead to this instruction, so it becomes the first of the call, and a copy of it follows.
+        var copy = code.Create(OpCodes.Nop);
+        copy.OpCode = instruction.OpCode;
+        copy.Operand = instruction.Operand;
+        instruction.OpCode = OpCodes.Ldstr;
+        instruction.Operand = file;
+        code.InsertAfter(instruction, copy);
+        code.InsertAfter(instruction, code.Create(OpCodes.Call, called));
+        code.InsertAfter(instruction, code.Create(OpCodes.Ldc_I4, line));
+    }
+
+    /// <summary>Cecil reads other assemblies for the types of enums in constants and attributes.</summary>
+    private sealed class Resolver(Func<string, byte[]> read) : IAssemblyResolver
+    {
+        private readonly Dictionary<string, AssemblyDefinition> _known = [];
+
+        public AssemblyDefinition Resolve(AssemblyNameReference name)
+        {
+            if (!_known.TryGetValue(name.Name, out var assembly))
+            {
+                assembly =
+                    AssemblyDefinition.ReadAssembly(new MemoryStream(read(name.Name)), new ReaderParameters { AssemblyResolver = this });
+                _known[name.Name] = assembly;
+            }
+
+            return assembly;
+        }
+
+        public AssemblyDefinition Resolve(AssemblyNameReference name, ReaderParameters parameters) => Resolve(name);
+
+        public void Dispose()
+        {
+            foreach (var assembly in _known.Values)
+            {
+                assembly.Dispose();
+            }
+        }
+    }
+}

@@ -1,0 +1,54 @@
+// <akka-puzzle> poses an application with a mistake. It is solved when all properties hold at the end of its fault schedule.
+import { openSheet } from "../base/dialogs.js";
+import { button, make, put } from "../base/dom.js";
+import { pathOf } from "./akka-applications.js";
+import { keepProgress } from "./progress.js";
+
+/** @typedef {import("./types.js").Application} Application */
+
+/** @param {Application} puzzle */
+function openHint({ hint, fix, script = [] }) {
+  const faults = script.filter(line => line.includes(" ")).map(line => line.replace(" ", " s: "));
+  openSheet("Hint", make("p", {}, hint), make("h3", {}, "The faults"), make("pre", {}, faults.join("\n")),
+    make("details", {}, make("summary", {}, "Show the fix"), make("p", {}, `In ${fix?.file}, replace`), make("pre", {}, fix?.wrong),
+      make("p", {}, "with"), make("pre", {}, fix?.right)));
+}
+
+export class AkkaPuzzle extends HTMLElement {
+  /** @type {Application | undefined} */
+  posed;
+  #result = make("p", { "aria-live": "polite" });
+
+  /** @param {Application | undefined} application */
+  pose(application) {
+    const puzzle = application?.script && application;
+    this.posed = puzzle;
+    this.className = "panel";
+    this.hidden = !puzzle;
+    this.forgetResult();
+    put(this, puzzle && [make("div", { class: "head" }, make("h2", {}, puzzle.title), button("Hint", () => openHint(puzzle))),
+      make("p", {}, puzzle.summary), this.#result]);
+  }
+
+  forgetResult() {
+    put(this.#result);
+  }
+
+  /** @param {import("../run/backend.js").Backend} backend It has just run the puzzle's own settings and faults. */
+  grade({ frame, scenario }) {
+    if (!this.posed || !frame || !scenario?.verdicts) return;
+    const name = pathOf(this.posed.name);
+    const unmet = scenario.verdicts.find(({ standing }) => standing === "broken") ?? scenario.verdicts.find(({ standing }) => standing !== "holds");
+    if (frame.play?.ending || frame.trouble) {
+      put(this.#result, make("b", {}, "Not solved: "), "the run did not get through all faults.");
+    } else if (unmet) {
+      const standing = unmet.standing === "broken" ? "is broken" : "could not be checked";
+      put(this.#result, make("b", {}, "Not solved: "), `${unmet.name} ${standing}. Fix the code, and press Run.`);
+    } else {
+      keepProgress(progress => { progress.puzzles = [...new Set([...progress.puzzles, name])]; });
+      put(this.#result, make("b", {}, "Solved: "), "all properties hold under these faults. ", make("a", { href: "#puzzles/akka" }, "More puzzles"));
+    }
+  }
+}
+
+customElements.define("akka-puzzle", AkkaPuzzle);
