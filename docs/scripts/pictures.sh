@@ -26,8 +26,8 @@ report() {
   fails lab simulate --app "$docs/examples/shop.cs" --env MISTAKE=ReplyBeforePersist --faults crash.write=5s --time 10s --runs 20
   local page
   page=$(echo "$work"/lab-tests/*/*/short/report.html)
-  shoot report 1160,1420 "file://$page"
-  python3 -c "import html, re, sys; print(html.unescape(re.search(\"(?s)srcdoc='(.*?)'\", sys.stdin.read())[1]))" < "$page" > actors.html
+  shoot report 1280,1060 "file://$page"
+  python3 -c "import html, re, sys; print(html.unescape(re.search(\"(?s)<iframe title=.Space-time.*?srcdoc='(.*?)'\", sys.stdin.read())[1]))" < "$page" > actors.html
   shoot actors 1280,760 "file://$work/actors.html"
 }
 
@@ -46,9 +46,9 @@ slow_motion() {
   rm -rf .lab
 }
 
-live() { # the picture of the README
+live() {
   lab up --port 0 --detach
-  printf '%s\n' 'live load raft 5' 'cluster tail --for 8s' 'partition split n1,n2|n3,n4,n5' 'cluster tail --for 4s' | lab pbm
+  printf '%s\n' 'live load raft 5' 'cluster tail --for 8s' 'partition split n1,n2|n3,n4,n5' 'cluster tail --for 9s' | lab pbm
   shoot ../live 1280,720 "$(link)"
   lab down
   rm -rf .lab

@@ -24,7 +24,7 @@ def ask(method, session=None, **parameters):
 
 with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as profile:
     # Chromium reads commands from descriptor 3, and answers on 4.
-    switches = "--headless --hide-scrollbars --disable-background-networking --remote-debugging-pipe"
+    switches = "--headless --hide-scrollbars --force-prefers-reduced-motion --disable-background-networking --remote-debugging-pipe"
     sandbox = "--no-sandbox" if os.getuid() == 0 else ""
     browser = subprocess.Popen(
         f"exec chromium {switches} {sandbox} --user-data-dir={profile} 3<&0 4>&1 >/dev/null 2>&1",

@@ -14,13 +14,14 @@ internal static class StagedRun
     /// <param name="stopped">Leaves the report as it is.</param>
     public static async Task Add(StormOutcome reported, StormJob job, WorkerPool pool, ISearchView view, CancellationToken stopped)
     {
-        if (reported is not { Record: { Verdict: RunVerdict.Broken, Folder: not null } record, Rows.Count: > 0 })
+        if (reported.Record is not { Verdict: RunVerdict.Broken, Folder: not null } record)
         {
             return;
         }
 
         job = job with { Inspection = Inspection.Repeatability };
-        var order = job.Report! with { ExpectedHash = record.TraceHash, StageTimes = [.. reported.Rows.Select(row => row.At)] };
+        var failedAt = (long)(1e6 * (record.FailedAtSeconds ?? 0));
+        var order = job.Report! with { ExpectedHash = record.TraceHash, StageTimes = [.. reported.Rows.Select(row => row.At), failedAt] };
         StormOutcome? again = null;
         var trouble = await SimulationTrouble.Of(
             async () => again = await pool.Do(job with { Report = order }, stopped).ConfigureAwait(false), stopped).ConfigureAwait(false);

@@ -10,8 +10,10 @@ internal static class StageReport
     private static readonly WebBundler Bundler = new(WebFiles.Read);
     private static readonly DataPage Page = new(Bundler.Style("failure/main.css"), Bundler.Script("failure/main.js"));
 
-    public static ReportPart Of(IReadOnlyList<Frame> frames, IReadOnlyList<StoryRow> rows, List<SourceExcerpt> excerpts)
+    public static ReportPart Of(IReadOnlyList<Frame> frames, IReadOnlyList<StoryRow> trace, string verdict)
     {
+        var excerpts = SourceExcerpt.Of(trace);
+        var rows = trace.Append(new StoryRow(frames[^1].Now, $"verdict: {verdict}") { IsMishap = true });
         var data = new
         {
             Frames = frames,

@@ -8,14 +8,10 @@ namespace ActorLab.Applications;
 /// <summary>What the report of an application opens with: the story, the source lines that it names, and where it was decided.</summary>
 internal static class StoryReport
 {
-    /// <param name="rows">The trace.</param>
-    /// <param name="noReturn">Null if it was not looked for.</param>
-    /// <param name="frames">For the stage; null if the run was not recorded.</param>
-    public static ReportPart Of(IReadOnlyList<StoryRow> rows, NoReturn? noReturn, IReadOnlyList<Frame>? frames = null)
+    public static ReportPart Of(IReadOnlyList<StoryRow> rows, NoReturn? noReturn)
     {
         var files = SourceExcerpt.Of(rows);
         return rows.Count == 0 ? Empty : Join(
-            frames is null ? Empty : StageReport.Of(frames, rows, files),
             Section("What happened", Table(new Output.Table([Column.Right("time"), "event"], [.. rows.Select(CellsOf)]))),
             files.Count == 0 ? Empty : Section("The lines that it names", files.Select(PartOf)),
             noReturn is null ? Empty : Section("The moment of no return", Paragraph(noReturn.Sentence), PlotOf(noReturn, rows)));

@@ -20,7 +20,8 @@ function momentsOf(frames, rows) {
   let row = -1;
   for (const frame of frames) {
     const before = row;
-    while (rows[row + 1]?.at <= frame.now) moments.push({ frame, row: ++row, isOfRow: true });
+    const until = frame === frames.at(-1) ? Infinity : frame.now;
+    while (rows[row + 1]?.at <= until) moments.push({ frame, row: ++row, isOfRow: true });
     if (row === before) moments.push({ frame, row, isOfRow: false });
   }
   return moments;

@@ -76,7 +76,7 @@ public sealed class StorySpecs : IDisposable
         if (command == "simulate")
         {
             var replay = await _here.Lab(1, "replay", (string)Workplace.RunsIn(output)[^1]["replay"]!);
-            Assert.DoesNotMatch("PLANTED|not the steps|for a secret", replay);
+            Assert.DoesNotMatch("PLANTED|not the steps|for a secret|no stage", replay);
         }
     }
 
