@@ -24,7 +24,7 @@ internal sealed class RemoteMessages(ActLog log, Func<Address, string> nameOf)
             sending.Fate = () => $"it left {node} for {peer}, and never arrived";
         }
 
-        TracedMessages.Keep(log.InFlight, (sending, message.GetType().Name, PathOf(sender), $"{peer} {PathOf(to)}"));
+        TracedMessages.Keep(log.InFlight, (sending, message.GetType().Name, SenderOf(sender), $"{peer} {PathOf(to)}"));
     }
 
     /// <param name="message">Unwrapped.</param>
@@ -35,7 +35,7 @@ internal sealed class RemoteMessages(ActLog log, Func<Address, string> nameOf)
     public Act? Arrives(object message, IActorRef? sender, IActorRef to, bool isUsers)
     {
         var here = $"{World.Current.Process.Name} ";
-        var (type, from, recipient) = (message.GetType().Name, PathOf(sender), here + PathOf(to));
+        var (type, from, recipient) = (message.GetType().Name, SenderOf(sender), here + PathOf(to));
         var alike = log.InFlight.FindAll(one => one.Type == type && one.Sender == from
             && (isUsers || from.Length > 0 || one.Recipient == recipient));
         if (alike.Count == 0 && (isUsers || TracedMessages.IsPromise(to)))
@@ -67,4 +67,17 @@ internal sealed class RemoteMessages(ActLog log, Func<Address, string> nameOf)
 
     private static string PathOf(IActorRef? actor) =>
         actor?.Path.ToStringWithoutAddress() is { } path and not ("/deadLetters" or "/Nobody") ? path : "";
+
+    /// <summary>Each node numbers its questions from the start, so their paths alone do not tell them apart.</summary>
+    private string SenderOf(IActorRef? sender)
+    {
+        var path = PathOf(sender);
+        if (!path.StartsWith("/temp/", StringComparison.Ordinal))
+        {
+            return path;
+        }
+
+        var address = sender!.Path.Address;
+        return (address.HasLocalScope ? World.Current.Process.Name : nameOf(address).Split('.')[0]) + path;
+    }
 }

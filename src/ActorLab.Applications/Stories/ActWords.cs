@@ -89,6 +89,7 @@ internal sealed class ActWords(ActSelection acts)
 
     private StageAction ActionOf(Act act) => new(act.Node, SubjectOf(act), PredicateOf(act))
     {
+        IsEnd = act.Detail is ActDetail.Stopped,
         Sending = act is { Kind: ActKind.Receive, Cause: { } sending } ? new(sending.Node, SubjectOf(sending), TypeOf(act.Text)) : null,
     };
 

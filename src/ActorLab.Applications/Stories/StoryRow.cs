@@ -32,4 +32,5 @@ internal sealed record StoryRow(long At, string Text)
 /// <param name="Actor">An actor, a method, or a client.</param>
 /// <param name="Text">What that did.</param>
 /// <param name="Sending">Of a message that arrives: its sender and its type.</param>
-internal sealed record StageAction(string Node, string Actor, string Text, StageAction? Sending = null);
+/// <param name="IsEnd">Whether the actor stops here.</param>
+internal sealed record StageAction(string Node, string Actor, string Text, StageAction? Sending = null, bool IsEnd = false);

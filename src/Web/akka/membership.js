@@ -23,7 +23,7 @@ export function meter(share, kind) {
 }
 
 /** @type {(heartbeat: Snapshot["heartbeats"][number], settings: Snapshot["settings"]) => string | false} False unless it is late. */
-const silenceOf = ({ silentMillis }, { heartbeatMillis }) => silentMillis > 1.5 * heartbeatMillis && seconds(silentMillis);
+const silenceOf = ({ silentMillis }, { heartbeatMillis }) => silentMillis > 1.5 * heartbeatMillis && seconds(silentMillis - silentMillis % 1000 || silentMillis);
 
 /** @type {(view: Snapshot, member: Snapshot["gossip"]["members"][number]) => HTMLElement} */
 function memberRow({ uid, gossip, heartbeats, settings }, member) {

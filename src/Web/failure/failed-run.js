@@ -4,7 +4,7 @@ import { Recording } from "../run/recording.js";
 
 /**
  * @typedef {import("../run/frames.js").Frame} Frame
- * @typedef {{node: string, actor: string, text: string, sending?: Action}} Action What an actor, a method or a client did.
+ * @typedef {{node: string, actor: string, text: string, sending?: Action, isEnd: boolean}} Action What an actor, a method or a client did.
  * @typedef {{at: number, text: string, isMishap: boolean, isMarked: boolean, action?: Action, sources: {file: number, line: number}[]}} Row
  * @typedef {{frame: Frame, row: number, isOfRow: boolean}} Moment With the last line so far, or -1.
  */
@@ -27,9 +27,9 @@ function momentsOf(frames, rows) {
   return moments;
 }
 
-/** @type {(earlier: Action[], frame: Frame, action?: Action) => Action[]} Each actor's last action, for as long as its process lives. */
+/** @type {(earlier: Action[], frame: Frame, action?: Action) => Action[]} Each actor's last action, for as long as it lives. */
 function actionsAfter(earlier, { nodes }, action) {
-  const kept = earlier.filter(({ node }) => nodes.some(({ name, life }) => name === node && life !== "down"));
+  const kept = earlier.filter(({ node, isEnd }) => !isEnd && nodes.some(({ name, life }) => name === node && life !== "down"));
   if (!action) return kept;
   const neighbours = kept.filter(({ node }) => node === action.node);
   const replaced = neighbours.find(({ actor }) => actor === action.actor);

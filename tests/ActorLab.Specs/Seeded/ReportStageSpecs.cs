@@ -23,18 +23,17 @@ public sealed class ReportStageSpecs
         await Shows(".trace [aria-current=true]", "it was never stored");
         await Shows(".source mark", "Persist(new Added");
         await Shows(".node.running:has(.shard) [data-part=acting]", "persists Added");
+        await Shows("akka-story li.leader", "as the leader");
 
         await Click("run-transport button", "Back");
         await Shows(".source mark", "Sender.Tell(new Done());");
 
         await Click(".trace button", "is killed");
         await Shows(".node.down", "not running");
-        await Click(".trace button", "starts again");
-        await Shows("akka-story li.unreachable", "unreachable");
 
         await player.GetByLabel("Speed").SelectOptionAsync("fastest");
         await Click("run-transport button", "Play");
-        await Shows(".trace :last-child[aria-current=true]", "verdict: For key");
+        await Shows(".trace :last-child[aria-current=true]", "the adds before it sum to");
         Assert.Empty(browser.Errors);
 
         Task Shows(string selector, string text) => player.Locator(selector, new() { HasText = text }).First.WaitForAsync();
