@@ -28,7 +28,8 @@ public sealed class SeededClusterSpecs : IDisposable
 
         var file = (string)Workplace.RunsIn(output)[^1]["replay"]!;
         var report = await File.ReadAllTextAsync(Path.Combine(Path.GetDirectoryName(file)!, "report.html"));
-        Assert.Matches(@"(?s)The run on the stage.*What happened.*answers Done \(Basket.cs:41\).*it was never stored.*recovers no events", report);
+        Assert.Contains("The run on the stage", report, StringComparison.Ordinal);
+        Assert.Matches(@"(?s)What happened.*answers Done \(Basket.cs:41\).*it was never stored.*recovers no events", report);
         Assert.Matches(@"(?s)&gt; +41 +Sender.Tell\(new Done\(\)\);.*space-time diagram.*Promise", report);
         Assert.DoesNotContain("hush-hush", report, StringComparison.Ordinal);
 
