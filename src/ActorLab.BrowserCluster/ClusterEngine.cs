@@ -31,6 +31,7 @@ internal sealed class ClusterEngine(Action<string> report)
         "settings" => Examine(request.TextOrNull("hocon")),
         "report" => new RunReport($"{Run.Now.TraceHash:x16}", Run.Now.Requests, [.. Run.Now.Path().SelectMany(moment => moment.News)]),
         "command" => Obey(request.Text("line")),
+        "spec" => ClusterSpec.Answer(Run, request),
         "reply" => Run.Now.ReplyTo(request.Text("id")),
         "lesson" => Lessons.Answer(request),
         var move => Move(move, request),

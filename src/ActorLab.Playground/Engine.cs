@@ -38,6 +38,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
         "inspect" => Inspect(request.Text("actor")),
         "draw" => new JsonObject { ["text"] = Encoding.UTF8.GetString(DiagramData.Of(new Drawing(Run.Draw()))) },
         "schedule" => new JsonObject { ["text"] = TextOf(Steered.ToSchedule()) },
+        "spec" => RunSpec.Answer(Run, AlgorithmsFor(Run.Setup.Name), _holders, request),
         "check" => Check(request),
         "valency" => Colour(Setup.Read(request.Object("setup")), request.List("moves").Texts("A way")),
         "hunt" => Hunt(Setup.Read(request.Object("setup"))),

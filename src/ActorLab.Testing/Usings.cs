@@ -1,6 +1,5 @@
 // Akka and the base library have types of these names too; here they are always the lab's own.
 global using Xunit;
 global using Xunit.Abstractions;
-global using static ActorLab.Testing.Names;
 global using AkkaAddress = Akka.Actor.Address;
 global using AkkaCluster = Akka.Cluster.Cluster;

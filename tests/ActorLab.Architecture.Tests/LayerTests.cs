@@ -19,7 +19,7 @@ public sealed class LayerTests
         ["ActorLab.Bank"] = [],
         ["ActorLab.BankNode"] = ["ActorLab.Bank", "ActorLab.Agent"],
         ["ActorLab.Cluster"] = ["ActorLab.Core", "ActorLab.Console"],
-        ["ActorLab.Testing"] = ["ActorLab.Core", "ActorLab.Cluster", "ActorLab.Agent"],
+        ["ActorLab.Testing"] = ["ActorLab.Core", "ActorLab.Cluster", "ActorLab.Agent", "ActorLab.Workbench", "ActorLab.Controller"],
         ["ActorLab.Workbench"] =
             ["ActorLab.Core", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation", "ActorLab.Console"],
         ["ActorLab.Controller"] =

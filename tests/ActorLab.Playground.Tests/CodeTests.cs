@@ -157,9 +157,9 @@ public sealed class CodeTests
         Assert.True(Running("exercise", files, task: "mutex").Ask("grade", ("part", 0)).Flag("holds"));
     }
 
-    private static JsonObject SourcesOf(string file) => BuiltSite.Json($"sources/{file}").AsObject();
+    internal static JsonObject SourcesOf(string file) => BuiltSite.Json($"sources/{file}").AsObject();
 
-    private static Page Running(string kind, JsonObject files, JsonObject? originals = null, string? task = null, Page? page = null)
+    internal static Page Running(string kind, JsonObject files, JsonObject? originals = null, string? task = null, Page? page = null)
     {
         page ??= new Page();
         var compiled = page.Ask("compile", ("kind", kind), ("files", files), ("originals", originals));

@@ -112,6 +112,7 @@ internal sealed class ClusterConsole
     private static string? WhyAbsent(string palette, string command) => (palette, command) switch
     {
         (_, "tail") or ("log", _) or ("cluster", "status" or "leader") => "is for a cluster of processes. Here the stage shows that.",
+        ("live", "spec") => "is for a cluster. Here the button Save as spec does that.",
         ("journal", "show") or ("fault", _) or ("partition", "flap") => "needs a cluster of processes: lab up --run akka starts one.",
         _ => null,
     };

@@ -89,6 +89,6 @@ internal sealed class LiveJudge(
             FeedFiles.Delete(folder.Feeds, plan with { Run = run });
         }
 
-        return _watches[plan.Name] = new RunWatch(describe(plan), folder, machines, diary);
+        return _watches[plan.Name] = new RunWatch(describe(plan), new TurnSource(folder.Feeds, machines, diary));
     }
 }

@@ -9,9 +9,9 @@ namespace ActorLab.Lab;
 /// <summary>A run of a scenario, with all that its algorithm says of how it is judged.</summary>
 /// <param name="Plan">The run.</param>
 /// <param name="Scenario">Its roles and properties.</param>
-/// <param name="Form">What the live page shows of it.</param>
+/// <param name="Form">How it runs on nodes.</param>
 /// <param name="Judge">The judge of its clients' history; null if it has none.</param>
-internal sealed record WatchedRun(ScenarioPlan Plan, Scenario Scenario, LiveForm Form, HistoryJudge? Judge);
+internal sealed record WatchedRun(ScenarioPlan Plan, Scenario Scenario, ClusterForm Form, HistoryJudge? Judge);
 
 /// <summary>One run of a scenario as the lab follows it: its verdicts, and its last turns. One thread at a time advances it.</summary>
 internal sealed class RunWatch : IDisposable
@@ -19,8 +19,7 @@ internal sealed class RunWatch : IDisposable
     private static readonly TimeSpan Slice = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan SearchTime = TimeSpan.FromSeconds(1);
 
-    private readonly LabMachines _machines;
-    private readonly FaultDiary _diary;
+    private readonly TurnSource _source;
     private readonly FeedReader _reader;
     private readonly FollowedRun _run;
     private readonly List<HistoryWatch> _histories;
@@ -28,29 +27,29 @@ internal sealed class RunWatch : IDisposable
     private volatile IReadOnlyList<LiveVerdict> _verdicts;
     private long _through;
     private long _lastEnd;
-    private long? _firstTurnAt;
     private TimeSpan _clockBound;
 
-    public RunWatch(WatchedRun watched, DataFolder folder, LabMachines machines, FaultDiary diary)
+    public RunWatch(WatchedRun watched, TurnSource source)
     {
         Plan = watched.Plan;
         Scenario = watched.Scenario;
-        _machines = machines;
-        _diary = diary;
-        _reader = new FeedReader(folder.Feeds, Plan);
+        Steps = new TurnSteps(watched.Form);
+        _source = source;
+        _reader = new FeedReader(source.Feeds, Plan);
         _histories = [.. Scenario.Properties.OfType<Property.OfHistory>().Select(property => new HistoryWatch(property, _ => null))];
         if (watched.Judge is { } judge && !judge.IsCoveredBy(Scenario.Properties))
         {
             _histories.Add(judge.Follow(SearchTime));
         }
 
-        _run = new FollowedRun(Scenario, watched.Form)
+        _run = new FollowedRun(Scenario, watched.Form.Live)
         {
             MeasureHistories = () => _histories.Sum(history => history.MeasureBytes()),
-            FaultsUntil = at => diary.Between(_firstTurnAt ?? at, at, _clockBound),
+            FaultsUntil = at => source.Diary?.Between(FirstTurnAt ?? at, at, _clockBound) ?? new FaultsSoFar(),
         };
         _run.Ran += NoteTimes;
         _run.Ran += Recent.Add;
+        _run.Ran += turn => Steps.See(turn.At, turn.Happening);
         _run.Kept += Recent.Keep;
         _run.Reported += Report;
         _verdicts = Judged();
@@ -62,12 +61,18 @@ internal sealed class RunWatch : IDisposable
 
     public RecentTurns Recent { get; } = new();
 
+    /// <summary>The operations and elections so far, for a saved spec.</summary>
+    public TurnSteps Steps { get; }
+
+    public long? FirstTurnAt { get; private set; }
+
     public bool HasGap => _run.Gap is not null;
 
     private bool CanBeJudged => Scenario.Timing != Timing.SynchronousRounds;
 
     /// <summary>See <see cref="LiveVerdict.AsOf"/>.</summary>
-    public IReadOnlyList<LiveVerdict> Verdicts(long now, string? gap) => [.. _verdicts.Select(verdict => verdict.AsOf(now, gap, _machines.Holdup))];
+    public IReadOnlyList<LiveVerdict> Verdicts(long now, string? gap) =>
+        [.. _verdicts.Select(verdict => verdict.AsOf(now, gap, _source.Machines?.Holdup))];
 
     /// <summary>The turns that led to a property's breach; null if it is not broken.</summary>
     public IReadOnlyList<FollowedTurn>? SceneOf(string property) => _scenes.GetValueOrDefault(property);
@@ -76,7 +81,7 @@ internal sealed class RunWatch : IDisposable
     /// <returns>The time up to which everything is read.</returns>
     public long Advance(bool isUrgent)
     {
-        var now = _machines.Horizon;
+        var now = _source.Horizon;
         List<LiveVerdict> verdicts;
         try
         {
@@ -106,7 +111,7 @@ internal sealed class RunWatch : IDisposable
     private void Read(long now)
     {
         var (began, first) = (Stopwatch.GetTimestamp(), Recent.Added);
-        var ends = new Queue<TraceLine>(_diary.Lives().Where(line => line.At > _lastEnd && line.Kind is "crash" or "stop"));
+        var ends = new Queue<TraceLine>(_source.Lives().Where(line => line.At > _lastEnd && line.Kind is "crash" or "stop"));
         foreach (var (at, entry) in _reader.Read(now, _run.IsEarly))
         {
             EndProcesses(ends, at);
@@ -137,7 +142,7 @@ internal sealed class RunWatch : IDisposable
 
     private void NoteTimes(FollowedTurn turn)
     {
-        _firstTurnAt ??= turn.At;
+        FirstTurnAt ??= turn.At;
         if (turn.Entry.Clock is [var earliest, var latest, ..])
         {
             _clockBound = TimeSpan.FromMicroseconds((latest - earliest) / 2);

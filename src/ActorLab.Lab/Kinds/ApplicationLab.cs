@@ -42,7 +42,7 @@ internal sealed class ApplicationLab : AkkaLab
 
     private BankProcesses Bank => new(_app, _users, Parts.Supervisor, Parts.Survey, Starter, Parts.Options.Shape);
 
-    public override IReadOnlyList<Palette> Palettes() =>
+    private IReadOnlyList<Palette> CommonPalettes =>
     [
         ClusterPalette(),
         new AppNodePalette(_app, Parts.Supervisor, Parts.Folder, Starter, Adder, Machines, Parts.Log).Palette,
@@ -51,8 +51,12 @@ internal sealed class ApplicationLab : AkkaLab
         new LogPalette(Parts.Logs).Palette,
         new AppLivePalette(_users, SetUp, Live).Palette,
         .. ActorSystemPalettes(),
-        .. _app.Application.IsBuiltIn ? [new BankPalette(Bank).Palette] : Array.Empty<Palette>(),
     ];
+
+    public override IReadOnlyList<Palette> Palettes() => _app.Application.IsBuiltIn
+        ? new BankSpecCommand(Parts.Folder, _users, Parts.Diary, Parts.Faults, Parts.Survey.Ids.Count)
+            .AddTo([.. CommonPalettes, new BankPalette(Bank).Palette])
+        : CommonPalettes;
 
     public override LessonSession? LessonsOver(IReadOnlyList<Palette> palettes) => _app.Application.IsBuiltIn
         ? new LessonSession(

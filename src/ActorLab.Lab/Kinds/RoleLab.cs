@@ -1,3 +1,4 @@
+using ActorLab.Cluster;
 using ActorLab.Console;
 
 namespace ActorLab.Lab;
@@ -34,7 +35,9 @@ internal sealed class RoleLab(LabParts parts)
         var troubles = new RoleTroubles(Parts.Survey, Parts.Board);
         var skews = new SkewCommands(Parts.Survey, Parts.Faults, Parts.Board, Parts.Limits);
         var mutants = new BreakCommand(Parts.Survey, Parts.Board, Parts.Faults, Live, scenarios, forms);
-        return
+        var spec = new RoleSpecCommand(
+            Parts.Folder, Live, Parts.Board, Parts.Survey.Ids.Count, () => LabHocon.Load(Parts.Options.Settings, Parts.Options.Hocon));
+        return spec.AddTo(
         [
             ClusterPalette(),
             new AkkaNodePalette(Parts.Supervisor, Parts.Folder, Starter, Machines, Parts.Log).Palette,
@@ -48,7 +51,7 @@ internal sealed class RoleLab(LabParts parts)
             new RoleLivePalette(Live, Parts.Survey, Parts.Board, forms, mutants).Palette,
             .. UnlessNameIsTaken(ActorSystemPalettes()),
             .. UnlessNameIsTaken(Model.Palette),
-        ];
+        ]);
     }
 
     public override LessonSession? LessonsOver(IReadOnlyList<Palette> palettes) => IsTaken(LessonPalette.Name)

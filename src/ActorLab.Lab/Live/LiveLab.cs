@@ -74,6 +74,6 @@ internal sealed class LiveLab : IAsyncDisposable
         var judge = form.StorePaths.IsEmpty
             ? HistoryJudge.OnCluster(AlgorithmIndex.Known.All, LiveMutants.RightOneOf(plan.Name), plan.Parameters)
             : LinearizabilityJudge.OfStore;
-        return new(plan, board.Build(plan), form.Live, judge);
+        return new(plan, board.Build(plan), form, judge);
     }
 }

@@ -8,22 +8,14 @@ namespace ActorLab.Lab;
 /// </summary>
 internal static class LiveMutants
 {
-    private const string Prefix = "mutant:";
+    private const string Prefix = MutantForms.Prefix;
 
     public static IReadOnlyList<(string Name, LiveMutant Recipe, LabScenario Scenario)> All { get; } =
     [
         .. from right in AlgorithmIndex.Forms
            from recipe in right.Live.Mutants
            let name = $"{right.Name}:{recipe.Mutant.Name}"
-           select (name, recipe, right with
-           {
-               Name = Prefix + name,
-               Summary = $"Wrong on purpose. It ignores this: {recipe.Mutant.GivesUp}",
-               Parameters = [],
-               Live = right.Live with { Setting = _ => null }, // it has numbers of its own
-               Build = request =>
-                   recipe.Adapt(recipe.Mutant.Family.With(ScenarioArguments.Read(recipe.Arguments(request.Nodes.Count)))) with { Name = Prefix + name },
-           }),
+           select (name, recipe, (LabScenario)MutantForms.Of(right, recipe)),
     ];
 
     public static LabScenario? Find(string scenario) => All.FirstOrDefault(one => one.Scenario.Name == scenario).Scenario;

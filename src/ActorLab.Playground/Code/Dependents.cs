@@ -26,7 +26,7 @@ internal sealed class Dependents
         files.Keys.Where(path => Of(files, [path]).Contains(user));
 
     /// <summary>The types that are not nested in others, whose declarations begin in the first column.</summary>
-    private static List<string> TypesOf(string text) =>
+    public static List<string> TypesOf(string text) =>
     [
         .. from line in text.Split('\n')
            where line.Length > 0 && char.IsLetter(line[0])

@@ -43,6 +43,7 @@ internal static class Commands
         ("time", "slow" or "step" or "until" or "resume" or "show") =>
             "is for a cluster. Here the page's controls move time, and the stage shows messages and timers.",
         ("model", _) => "is for lessons and a lab's console. Here you choose each step under Be the network.",
+        ("live", "spec") => "is for a cluster. Here the button Save as spec does that.",
         ("live", "actor") => "is for a cluster. Here a click on an actor shows its state.",
         ("cluster" or "actor" or "remote" or "sharding" or "scenario" or "fault" or "trace" or "log" or "lesson", _)
             or ("node", "stop" or "starve" or "invite" or "forget")

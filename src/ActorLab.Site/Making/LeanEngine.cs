@@ -12,7 +12,7 @@ internal static class LeanEngine
     private static readonly Type[] OnlyInWhole =
     [
         typeof(LessonDesk), typeof(BrowserLessonHost), typeof(SimulatedLessonHost), typeof(SimulatedConsole), typeof(LabCommandRuns),
-        typeof(ModelPalette), typeof(ModelSyntax), typeof(ModelWalk), typeof(RunCamera),
+        typeof(ModelPalette), typeof(ModelSyntax), typeof(ModelWalk), typeof(RunCamera), typeof(RunSpec), typeof(SpecSources),
         typeof(Compiler), typeof(GuardCalls), typeof(LineMarks), typeof(Rewriting),
     ];
 

@@ -15,8 +15,7 @@ public sealed class LabSpec : IAsyncDisposable
 
     private readonly SpecOutput _output;
     private readonly SpecOptions _options;
-    private readonly TempFolder _folder = new();
-    private readonly Scenario _scenario;
+    private readonly TempFolder _folder;
     private readonly int _seed = SpecSeed.Next();
     private readonly Map<NodeId, SpecNode> _nodes;
     private FaultPlan _plan = FaultPlan.None;
@@ -25,9 +24,12 @@ public sealed class LabSpec : IAsyncDisposable
     {
         _output = output;
         _options = options;
-        Names = NodeId.Range(options.Nodes);
+        Names = [.. options.NamesInOrder];
         _nodes = Names.ToMap(name => name, name => new SpecNode(this, name));
-        _scenario = options.Scenario?.Invoke(Names) ?? new Scenario { Name = "bare", Placements = [] };
+        var setup = options.Build(Names);
+        _folder = new TempFolder();
+        Setup = options.IsScripted ? setup with { FeedDir = _folder.Path } : setup;
+        Events = options.Actors is null ? null : new SharedEvents();
         Dice = new Random(_seed);
     }
 
@@ -42,6 +44,12 @@ public sealed class LabSpec : IAsyncDisposable
 
     public SpecNode this[NodeId name] => _nodes[name];
 
+    internal ScenarioSetup Setup { get; }
+
+    internal SharedEvents? Events { get; }
+
+    internal Set<Link> Cuts => _plan.Cuts;
+
     /// <summary>Starts the nodes. Completes when all are Up in one cluster and their roles are running.</summary>
     public static async Task<LabSpec> Start(ITestOutputHelper output, SpecOptions options)
     {
@@ -51,12 +59,7 @@ public sealed class LabSpec : IAsyncDisposable
             spec.Say("seed", $"{spec._seed} (for timers and random choices; repeat it with {SpecSeed.Variable}={spec._seed})");
             await Task.WhenAll(spec.Names.Select(name => Task.Run(() => spec.Open(name, port: 0))));
             await Task.WhenAll(spec._nodes.Values.Select(spec.Host));
-            var founder = spec._nodes[n1].Address;
-            foreach (var node in spec._nodes.Values)
-            {
-                node.Cluster.JoinSeedNodes([founder]);
-            }
-
+            await NodeStart.Join([.. options.NamesInOrder.Select(name => spec[name])], options);
             await spec.AwaitMembersUp();
             await spec.AwaitLinks();
             spec.Say("spec", "all nodes are up");
@@ -136,7 +139,7 @@ public sealed class LabSpec : IAsyncDisposable
     /// </exception>
     public async Task Crash(params Set<NodeId> names)
     {
-        if (!_scenario.Placements.IsEmpty && _options.Store == StoreKind.Memory)
+        if (!Setup.Scenario.Placements.IsEmpty && _options.Store == StoreKind.Memory)
         {
             throw new InvalidOperationException(
                 "This spec keeps disks in memory, so a crashed node would forget its promises: give SpecOptions.Store StoreKind.Sqlite.");
@@ -219,7 +222,7 @@ public sealed class LabSpec : IAsyncDisposable
         }
         catch (Exception e)
         {
-            var at = Environment.TickCount64;
+            var at = System.Diagnostics.Stopwatch.GetTimestamp();
             Say(node.Name, $"fails: {e.Message}");
             barriers.Leave(node.Name, $"failed ({e.Message})");
             return new Failed(node.Name, at, e);
@@ -241,7 +244,7 @@ public sealed class LabSpec : IAsyncDisposable
             DataDir = _folder.Of(name),
             TokenFile = "",
         };
-        var boot = NodeStart.Open(_options, config, _output.For(name));
+        var boot = NodeStart.Open(_options, config, _output.For(name), Events);
         this[name].Address = NodeStart.AddressOf(boot.System);
         this[name].Begin(boot);
     }
@@ -256,12 +259,12 @@ public sealed class LabSpec : IAsyncDisposable
     private Task Host(SpecNode node) => node.Host(new NodeSetup
     {
         Node = node.Name,
-        Scenarios = [new ScenarioSetup(_scenario)],
+        Scenarios = [Setup],
         Peers = _nodes.Values.ToDictionary(peer => peer.Name, peer => peer.Address),
         FaultPlan = _plan,
         EndProcess = () => throw new SpecFailure("A crash point was reached: the role crashes there."),
         Seed = _seed + _nodes.Keys.ToList().IndexOf(node.Name),
-    });
+    }, _options.Actors);
 
     private sealed record Failed(NodeId Node, long At, Exception Cause);
 }

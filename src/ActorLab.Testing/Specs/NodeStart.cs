@@ -1,6 +1,7 @@
 using ActorLab.Cluster;
 using Akka.Actor;
 using Akka.Actor.Setup;
+using Akka.Cluster;
 using Akka.TestKit;
 using Akka.TestKit.Xunit2;
 
@@ -13,13 +14,20 @@ internal static class NodeStart
     /// <param name="options">Of the spec.</param>
     /// <param name="config">Of the node.</param>
     /// <param name="output">Takes its log.</param>
-    public static SpecNode.Boot Open(SpecOptions options, NodeConfig config, ITestOutputHelper output)
+    /// <param name="events">The journal of plain actors; null if there are none.</param>
+    public static SpecNode.Boot Open(SpecOptions options, NodeConfig config, ITestOutputHelper output, SharedEvents? events)
     {
         var folder = NodeFolder.Open(config);
         try
         {
-            var setup = ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(SpecHocon.For(config.RemotingPort, options)));
-            if (options.Store == StoreKind.Sqlite)
+            var hocon = SpecHocon.For(config.RemotingPort, options)
+                .WithFallback(PlainActors.SnapshotsIn(Path.Combine(config.DataDir, "..", ".snapshots")));
+            var setup = ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(hocon));
+            if (events is not null)
+            {
+                setup = setup.And(new SpecJournal.Connection(events, config.Id));
+            }
+            else if (options.Store == StoreKind.Sqlite)
             {
                 SqliteStore.Check(folder.Path, new JournalOwner(config.LabId, config.Name), folder.Incarnation);
                 setup = setup.And(SqliteStore.Setup(folder.Path));
@@ -33,6 +41,26 @@ internal static class NodeStart
             folder.Dispose();
             throw;
         }
+    }
+
+    /// <summary>Joins all to the first. Plain actors care which node is the oldest, so their nodes join one by one.</summary>
+    public static async Task Join(IReadOnlyList<SpecNode> nodes, SpecOptions options)
+    {
+        foreach (var node in nodes)
+        {
+            node.Cluster.JoinSeedNodes([nodes[0].Address]);
+            if (options.Actors is not null && !NeedsOthers(node.Cluster.Settings))
+            {
+                await Patience.AwaitAssert(() => Assert.Equal(Akka.Cluster.MemberStatus.Up, node.Cluster.SelfMember.Status));
+            }
+        }
+
+        if (options.Actors is not null)
+        {
+            await PlainActors.AwaitRegions(nodes.Select(node => node.System));
+        }
+
+        static bool NeedsOthers(ClusterSettings settings) => settings.MinNrOfMembers > 1 || !settings.MinNrOfMembersOfRole.IsEmpty;
     }
 
     /// <summary>

@@ -57,15 +57,25 @@ public static class SpecHocon
     /// <summary>The configuration of one node.</summary>
     /// <param name="port">Its remoting port; 0 for any free one.</param>
     /// <param name="options">The spec's options.</param>
-    public static Config For(int port, SpecOptions options) =>
-        LabHocon.FromPairs(options.Settings)
-            .WithFallback(LabHocon.FromPairs(new Dictionary<string, string>
+    public static Config For(int port, SpecOptions options)
+    {
+        Config[] layers =
+        [
+            LabHocon.FromPairs(options.Settings),
+            options.Config,
+            options.IsScripted ? "akka.test.single-expect-default = 20s" : Config.Empty,
+            options.Actors is null ? Config.Empty : PlainActors.Hocon,
+            LabHocon.FromPairs(new Dictionary<string, string>
             {
                 ["akka.remote.dot-netty.tcp.port"] = $"{port}",
                 ["akka.persistence.journal.plugin"] = NodeSystem.JournalPlugin(options.Store),
                 ["akka.persistence.snapshot-store.plugin"] = NodeSystem.SnapshotPlugin(options.Store),
-            }))
-            .WithFallback(ConfigurationFactory.ParseString(Quick))
-            .WithFallback(LabHocon.Defaults())
-            .WithFallback(SqlPersistence.DefaultConfiguration);
+            }),
+            Quick,
+            LabHocon.Defaults(),
+            options.Actors is null ? Config.Empty : PlainActors.Modules,
+            SqlPersistence.DefaultConfiguration,
+        ];
+        return layers.Where(layer => !layer.IsEmpty).Aggregate((upper, lower) => upper.WithFallback(lower));
+    }
 }

@@ -40,6 +40,15 @@ public sealed class SpecNode
 
     internal Barriers? Barriers { get; set; }
 
+    /// <summary>Empty while the node is down or starting.</summary>
+    internal IEnumerable<HostedRole> Roles => _boot?.Lab?.Roles ?? [];
+
+    /// <summary>A sentence for each role that has halted, or has failed and booted again, since the node started.</summary>
+    internal IEnumerable<string> RoleFailures => _boot?.Lab is not { } lab ? [] :
+        from role in lab.Roles
+        where role.Trouble is not null || role.Incarnation > lab.Incarnation
+        select role.Trouble ?? $"{role.Address} has failed and booted again: the log says why.";
+
     private Boot Present => _boot ?? throw new InvalidOperationException($"{Name} is down: restart it first.");
 
     /// <summary>
@@ -69,12 +78,16 @@ public sealed class SpecNode
 
     internal void Begin(Boot boot) => _boot = boot;
 
-    internal async Task Host(NodeSetup setup)
+    internal async Task Host(NodeSetup setup, Func<ActorSystem, Task>? actors)
     {
         var boot = Present;
         var lab = await LabNode.Start(boot.System, setup with { NextIncarnation = boot.Folder.NextIncarnation });
         _boot = boot with { Lab = lab };
         await lab.Settled.WaitAsync(Patience.Usual);
+        if (actors is not null)
+        {
+            await actors(boot.System).WaitAsync(Patience.Usual);
+        }
     }
 
     internal Boot End()

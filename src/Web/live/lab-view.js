@@ -7,7 +7,7 @@ import { RunView } from "../run/view.js";
 import { LabTime } from "./lab-time.js";
 import { LabUsers } from "./lab-users.js";
 import { LabLesson } from "./lesson.js";
-import { planButton, scriptButton } from "./saving.js";
+import { planButton, scriptButton, specButton } from "./saving.js";
 import { confirmFreshStart, openFaults, openMutants, openScenarios } from "./sheets.js";
 
 /** @typedef {import("./lab-backend.js").LabBackend} Lab */
@@ -34,7 +34,7 @@ function barOf(lab, view, lesson) {
     button("Break a mutant", () => openMutants(lab), { "aria-keyshortcuts": "m" }));
   const actions = make("div", { class: "buttons" }, lesson.opener, forRoles,
     button("Faults", () => openFaults(lab), { "aria-keyshortcuts": "f" }),
-    button("Commands", () => openCommands(lab), { "aria-keyshortcuts": "c" }));
+    button("Commands", () => openCommands(lab), { "aria-keyshortcuts": "c" }), specButton(lab));
   const layer = button("Akka.Cluster", () => {
     lab.showsAkka = !lab.showsAkka;
     layer.ariaPressed = String(lab.showsAkka);

@@ -2,6 +2,7 @@
 import { openSheet } from "../base/dialogs.js";
 import { button, download, make } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
+import { openSpecSheet } from "../run/spec-sheet.js";
 
 /** @typedef {import("./lab-backend.js").LabBackend} Lab */
 
@@ -30,3 +31,27 @@ export const planButton = lab => button("Save fault plan", async () => {
     openSheet("No fault plan", make("p", {}, messageOf(error)));
   }
 });
+
+/** @type {(lab: Lab, print: boolean) => Promise<string[]>} The lines that live spec prints for the scenario that is shown. */
+async function askForSpec(lab, print) {
+  const lines = [];
+  const call = { palette: "live", command: "spec", arguments: { scenario: lab.scenario?.name ?? "", print } };
+  for await (const { line, error } of lab.execute(call)) {
+    if (error) throw new Error(error);
+    if (line !== undefined) lines.push([line].flat().map(cell => typeof cell === "string" ? cell : cell.text).join(""));
+  }
+  return lines;
+}
+
+/** @param {Lab} lab */
+export function specButton(lab) {
+  const opener = button("Save as spec", () => openSpecSheet(async () => {
+    const text = `${(await askForSpec(lab, true)).join("\n")}\n`;
+    const saveProject = async () => (await askForSpec(lab, false)).at(-1) ?? "";
+    return { name: /^public sealed class (\w+)/m.exec(text)?.[1] ?? "SavedSpec", text, saveProject };
+  }));
+  lab.frames.add(() => {
+    opener.hidden = !lab.palettes.some(({ name, commands }) => name === "live" && commands.some(command => command.name === "spec"));
+  });
+  return opener;
+}

@@ -15,6 +15,7 @@ import { openQuestions, runOf } from "./akka-questions.js";
 import { AkkaSettings } from "./akka-settings.js";
 import { branchesOf } from "./branches.js";
 import { linkField } from "./share.js";
+import { openSpec } from "./spec.js";
 import { Work } from "./work.js";
 
 /** @typedef {import("./types.js").Saved} Saved */
@@ -70,6 +71,7 @@ export class AkkaPlayer extends HTMLElement {
     this.#settings.opener.addEventListener("click", () => backend.frame && this.#code.show(false));
     put(this.bar, make("div", { class: "buttons" }, make("b", {}, "Akka.Cluster"), button("What is real here?", () => this.#explain())),
       make("div", { class: "buttons" }, button("Questions", openQuestions, { "aria-keyshortcuts": "q" }), this.#settings.opener,
+        button("Save as spec", () => openSpec(backend, () => backend.application())),
         button("Share", () => this.#share(), { "aria-keyshortcuts": "l" }), helpButton(...HELP)));
     transport.steps.append(button("Next event", () => this.#hurry(), { "aria-keyshortcuts": "n" }));
     this.#view.about.after(this.#question, this.#puzzle);

@@ -53,6 +53,8 @@ export class RunPlayer extends HTMLElement {
   #puzzle = new RunPuzzle(this.backend, this.#checker, this.#view.offers);
   #valency = new Valency(this.backend, this.#view.state);
   #settings = button("Settings", () => openSettings(this.backend), { "aria-keyshortcuts": "s" });
+  #spec = button("Save as spec", () =>
+    import("./spec.js").then(({ openSpecOfRoles }) => openSpecOfRoles(this.backend, this.#code), error => this.notice.tell(error)));
   #runTools = make("div", { class: "buttons" });
   #how = make("p", { class: "hint" });
   #ending = make("p", { class: "hint ending" });
@@ -64,7 +66,7 @@ export class RunPlayer extends HTMLElement {
     const { state, verdict, centre, extras, about, console, diagramOpener } = this.#view;
     const share = button("Share", () => openShare(backend, this.#code, Boolean(state.hidden)), { "aria-keyshortcuts": "l" });
     state.opener.ariaKeyShortcuts = "f";
-    put(this.#runTools, this.#settings, diagramOpener, state.opener);
+    put(this.#runTools, this.#settings, diagramOpener, state.opener, this.#spec);
     put(this.bar, this.#variants, make("div", { class: "buttons" }, this.#runTools, this.#code.opener, share, helpButton(...HELP)));
     about.after(this.#puzzle);
     verdict.append(this.#ending, this.#code.whose, this.#checker);
@@ -154,6 +156,7 @@ export class RunPlayer extends HTMLElement {
     // A lesson's nodes have the roles of a real cluster, for which there are no variants and no checker.
     this.#checker.hidden = Boolean(saved?.setup.cluster);
     for (const part of [this.#variants, this.#settings]) part.hidden = this.#checker.hidden || isRuleSecret;
+    this.#spec.hidden = isRuleSecret || !about.hasRoles;
     this.#view.about.title = about.paper;
     put(this.#view.about,
       !isRuleSecret && (about.givesUp ? [make("b", { class: "bad" }, "Wrong on purpose. It ignores this rule: "), about.givesUp] : about.summary));

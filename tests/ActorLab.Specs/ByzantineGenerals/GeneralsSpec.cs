@@ -32,6 +32,7 @@ public sealed class GeneralsSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task A_cut_between_lieutenants_is_an_assumption_violated()
     {
         await using var spec = await Start(4);

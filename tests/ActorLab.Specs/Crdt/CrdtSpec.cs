@@ -13,6 +13,7 @@ public sealed class CrdtSpec(ITestOutputHelper output)
     private const string Likes = "likes";
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task Both_sides_of_a_cut_go_on_and_agree_when_it_heals()
     {
         await using var spec = await LabSpec.Start(output, new SpecOptions { Nodes = 3 });

@@ -39,6 +39,9 @@ public sealed class LivePageSpecs
         await page.Press("Heal all links");
         await page.Put("n4", "colour", Markup, "60s", "done");
         var script = await page.Save("Save script");
+        await page.Press("Save as spec");
+        await page.Shows("dialog pre", "TestConductor.IsolateAsync(");
+        await page.Keyboard.PressAsync("Escape");
 
         await page.Press("Break a mutant");
         await page.Press("Break snapshot:drops-channel-state");

@@ -7,6 +7,7 @@ namespace ActorLab.Specs;
 /// Claim: one value is chosen, whoever asks and wherever; it stays though all crash, and a learner that missed it learns it
 /// (Lamport, Paxos Made Simple, section 2).
 /// </summary>
+[Trait("Tier", "Weekly")]
 public sealed class DecreeSpec(ITestOutputHelper output)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);

@@ -48,6 +48,11 @@ public sealed class AkkaSpecs
         await page.GoToSecond(41);
         await page.Shows("[data-node=n4] .shard");
 
+        await page.Press("Save as spec");
+        await page.Shows("dialog pre", "TestConductor.IsolateAsync(n1)");
+        await page.Shows("dialog pre", "Left out: node add.");
+        await page.Keyboard.PressAsync("Escape");
+
         var hash = await page.TraceHash();
         var fresh = await site.Open(await page.Link());
         await fresh.Shows(".branches", "B: 41.0 s");

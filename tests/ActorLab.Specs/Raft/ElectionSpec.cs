@@ -12,6 +12,7 @@ public sealed class ElectionSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task Without_its_leader_the_rest_elects_another_in_a_later_term()
     {
         await using var spec = await RaftSpec.Start(output, nodes: 3);

@@ -1,6 +1,7 @@
 namespace ActorLab.Specs;
 
 /// <summary>Claim: what is written on one node is read on every other, and every log becomes the same (Raft, 5.3).</summary>
+[Trait("Tier", "Weekly")]
 public sealed class ReplicationSpec(ITestOutputHelper output)
 {
     [Fact(Timeout = LabSpec.Limit)]

@@ -7,6 +7,7 @@ namespace ActorLab.Specs;
 /// Claim: a global state that is recorded while money is under way has all of it, whoever begins and however many at once, over
 /// links that lose what is sent into them (Chandy and Lamport 1985, with reliable links).
 /// </summary>
+[Trait("Tier", "Weekly")]
 public sealed class SnapshotSpec(ITestOutputHelper output)
 {
     private const long Money = 1_000;

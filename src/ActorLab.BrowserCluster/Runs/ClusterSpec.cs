@@ -1,0 +1,71 @@
+using System.Text.Json.Nodes;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Playground;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>Saves the way to the moment that is shown as a spec.</summary>
+internal static class ClusterSpec
+{
+    /// <param name="run">The run.</param>
+    /// <param name="request">Has the application's <c>files</c>, and the <c>requests</c> that its branch takes.</param>
+    public static JsonObject Answer(ClusterRun run, JsonNode request)
+    {
+        var palettes = run.Commands.Palettes;
+        var steps = new List<PlayedStep>();
+        foreach (var moment in run.Now.Path().Skip(1))
+        {
+            if (moment.Move != ClusterRun.TimePasses)
+            {
+                var nodes = moment.Akka.Nodes.Select(node => new NodeId(node.Name)).ToSet();
+                var (palette, command, given) = Commands.Parse(TimedMove.Parse(moment.Move).Line, palettes, nodes);
+                if (PlayedStep.OfBankCommand(moment.Time, palette, command, given) is { } typed)
+                {
+                    steps.Add(typed);
+                }
+            }
+
+            steps.AddRange(PlayedStep.Between(moment.Time, moment.Before!.Faults, moment.Faults));
+            steps.AddRange(FaultsOfNodes(moment.Before, moment).Select(fault => new PlayedStep.Fault(moment.Time, fault)));
+        }
+
+        var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => verdict.Name);
+        var played = new PlayedBank(run.Setup.Nodes, [.. request.List("requests").Texts("A request")], steps, [.. broken]);
+        return RunSpec.ToJson(WithSettings(played, run.Settings).ToSpec(), RunSpec.FilesIn(request));
+    }
+
+    /// <summary>A spec's nodes share one configuration, and have their own addresses. Secrets are masked, as in a link.</summary>
+    private static PlayedBank WithSettings(PlayedBank played, NodeSettings settings)
+    {
+        if (settings.ForLink is not { } hocon)
+        {
+            return played;
+        }
+
+        var unfit = settings.Used.Where(setting => setting.Node is not null || setting.Path == SettingRules.SeedNodes)
+            .Select(setting => setting.Key).ToList();
+        return played with
+        {
+            Hocon = string.Join('\n', hocon.Split('\n').Where(line => !unfit.Contains(line.Split(" = ")[0]))),
+            Steps = [.. unfit.Select(key => new PlayedStep.LeftOut(0, $"the setting {key}")), .. played.Steps],
+        };
+    }
+
+    /// <summary>Unless a command or its journal has killed it, a node that ends has left the cluster or was downed.</summary>
+    private static IEnumerable<FaultAction> FaultsOfNodes(ClusterMoment before, ClusterMoment after) =>
+        before.Akka.Nodes.Join(after.Akka.Nodes, node => node.Name, node => node.Name, FaultAction[] (was, now) =>
+        {
+            var node = new NodeId(now.Name);
+            var isKilled = after.Move != ClusterRun.TimePasses
+                || before.Faults.OfJournals.OfType<FaultAction.CrashAtWrite>().Any(armed => armed.Node == node);
+            return (was.Life, now.Life) switch
+            {
+                (not "down", "down") => [isKilled ? new FaultAction.Crash(node) : new FaultAction.Stop(node)],
+                ("down", not "down") => [new FaultAction.Restart(node)],
+                (not "starting", "starting") => [new FaultAction.Crash(node), new FaultAction.Restart(node)],
+                (not "paused", "paused") => [new FaultAction.Pause(node)],
+                _ => [],
+            };
+        }).SelectMany(faults => faults);
+}

@@ -1,0 +1,50 @@
+using ActorLab.Applications;
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary><c>live spec</c> for the built-in bank. No library package has its actors, so the project gets their source.</summary>
+internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, FaultDiary diary, FaultPlans plans, int nodes) : SpecCommand(folder)
+{
+    private const string Sources = "bank/";
+
+    protected override PlayedStep? StepOf(long at, string palette, string command, CommandContext c) =>
+        PlayedStep.OfBankCommand(at, palette, command, c);
+
+    protected override Task<(SavedSpec, Dictionary<string, string>)> Write(string? scenario, CancellationToken stopped)
+    {
+        if (scenario is not null && scenario != app.Plan.Name)
+        {
+            throw new BadInput(Suggest.Unknown("scenario", scenario, [app.Plan.Name]));
+        }
+
+        var edits = plans.Edits;
+        var stops = diary.Lives().Where(line => line.Kind == "stop").Select(line => line.At).ToHashSet();
+        IEnumerable<PlayedStep> steps =
+        [
+            new PlayedStep.LeftOut(0, "the lab's HOCON: the spec has shorter times, which SpecOptions.Config overrides"),
+            .. Typed,
+            .. diary.All().Select(fault => new PlayedStep.Fault(
+                fault.At,
+                fault.Action is FaultAction.Crash(var node) && stops.Contains(fault.At) ? new FaultAction.Stop(node) : fault.Action)),
+            .. edits.Zip(edits.Select(edit => edit.Plan).Prepend(FaultPlan.None), (edit, before) =>
+                PlayedStep.Between(edit.TraceTime, before, before with { OfJournals = edit.Plan.OfJournals })).SelectMany(some => some),
+        ];
+        var broken = app.Verdicts().Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => verdict.Name);
+        Seq<string> requests = ["Deposit", "BalanceOf", "TakeTickets", "LastTicket"];
+        var spec = new PlayedBank(nodes, requests, [.. steps.OrderBy(step => step.At)], [.. broken]).ToSpec();
+        return Task.FromResult((spec, spec.ToProject(ReadSources())));
+    }
+
+    private static Dictionary<string, string> ReadSources()
+    {
+        var assembly = typeof(BankSpecCommand).Assembly;
+        var names = assembly.GetManifestResourceNames().Where(name => name.StartsWith(Sources, StringComparison.Ordinal));
+        return names.ToDictionary(name => name[Sources.Length..], name =>
+        {
+            using var reader = new StreamReader(assembly.GetManifestResourceStream(name)!);
+            return reader.ReadToEnd();
+        });
+    }
+}

@@ -1,0 +1,114 @@
+using System.Text.Json.Nodes;
+
+namespace ActorLab.Playground;
+
+/// <summary>Saves the way to the moment that is shown as a spec.</summary>
+internal static class RunSpec
+{
+    /// <param name="run">A watched or a steered run.</param>
+    /// <param name="algorithms">Its algorithm.</param>
+    /// <param name="holders">By scenario, the type that holds the lab's version of the algorithm.</param>
+    /// <param name="request">If the reader's code runs, it has the <c>kind</c>, the <c>files</c> and the <c>changed</c> paths.</param>
+    /// <exception cref="BadInput">No spec can run this, or assert anything about it.</exception>
+    public static JsonObject Answer(Run run, AlgorithmSet algorithms, JsonObject holders, JsonNode request)
+    {
+        var kind = request.TextOrNull("kind") is { } text ? Holders.KindOf(text) : (CodeKind?)null;
+        var name = run.Setup.Cluster?.Form ?? AlgorithmSet.AsChecked + algorithms.FamilyName(run.Setup.Name);
+        var algorithm = algorithms.All.FirstOrDefault(known => SpecSubject.NamesIn(known).Contains(name));
+        if (algorithm is null || run.Subject.Scenario is not { } scenario || kind == CodeKind.Exercise)
+        {
+            throw new BadInput("Only an algorithm's run can be saved as a spec, not that of a textbook model or an exercise.");
+        }
+
+        var subject = SpecSubject.Of(algorithm, name, run.Setup.Values.ToMap(pair => pair.Key, pair => pair.Value));
+        var verdicts = run.Now.Scene.Standings.Value.ToMap(standing => standing.Name, standing => standing.Verdict);
+        var played =
+            new PlayedRoles(algorithm, subject, scenario, StepsOf(run, subject), verdicts) { Nodes = run.Setup.Cluster?.Nodes ?? 0 };
+        var files = FilesIn(request);
+        if (kind == CodeKind.Own)
+        {
+            played = played with { Catalogue = SpecSources.OwnAlgorithms, Namespace = "Specs" };
+            return ToJson(played.ToSpec(), SpecSources.OfProgram(files));
+        }
+
+        var holder = Type.GetType(holders.Text(run.Setup.Name.Split(':')[0]), throwOnError: true)!;
+        var edited = kind is null ? null : holder.Namespace + SpecSources.Edited;
+        played = played with { Holder = Holders.PropertyOf(holder), Namespace = edited };
+        return ToJson(played.ToSpec(), edited is null ? [] : SpecSources.OfClassic(files, request.List("changed").Texts("A path"), edited));
+    }
+
+    public static Dictionary<string, string> FilesIn(JsonNode request) =>
+        request.Object("files").ToDictionary(file => file.Key, file => request.Object("files").Text(file.Key));
+
+    public static JsonObject ToJson(SavedSpec spec, Dictionary<string, string> sources) => new()
+    {
+        ["name"] = spec.Name,
+        ["text"] = spec.Text,
+        ["project"] = new JsonObject(spec.ToProject(sources).Select(file => KeyValuePair.Create(file.Key, (JsonNode?)file.Value))),
+    };
+
+    /// <summary>Steered runs have no time, so moments are counted instead. A moment's faults come before its turns.</summary>
+    private static List<PlayedStep> StepsOf(Run run, SpecSubject subject)
+    {
+        var turns = new TurnSteps(subject.Form);
+        var steps = new List<PlayedStep>();
+        if (run.Setup.IsSteered)
+        {
+            steps.Add(new PlayedStep.LeftOut(0, "the order in which you delivered messages and fired timers, and any repeated message"));
+        }
+        else if (run.Setup.Faults != "none" || run.Setup.File is not null)
+        {
+            steps.Add(new PlayedStep.LeftOut(0, "the simulator's random faults of single messages, disks and clocks"));
+        }
+
+        var isCalm = true;
+        foreach (var moment in run.Now.Path())
+        {
+            var at = 2L * moment.Number;
+            var line = run is WatchedRun ? WatchedRun.CommandOf(moment.Move) : null;
+            var faults = moment.Before is null ? [] : FaultsBetween(at, moment.Before.Scene, moment.Scene);
+            if (isCalm && faults.Count > 0)
+            {
+                isCalm = false;
+                var held = moment.Before!.Scene.Standings.Value.Where(standing => standing.Holds == true);
+                steps.Add(new PlayedStep.Reached(at, [.. held.Select(standing => standing.Name)]));
+            }
+
+            if (line is not null && Commands.WordsOf(line) is [var palette, var command, ..]
+                && PlayedStep.OfCommand(at, palette, command) is { } typed)
+            {
+                steps.Add(typed);
+            }
+
+            steps.AddRange(faults);
+            foreach (var turn in moment.Scene.Turns)
+            {
+                turns.See(moment.Scene.Down.Contains(turn.Where.Node) ? at - 1 : at, turn, isTyped: line is not null);
+            }
+        }
+
+        return [.. steps.Concat(turns.SoFar()).OrderBy(step => step.At)];
+    }
+
+    private static List<PlayedStep> FaultsBetween(long at, Scene before, Scene after)
+    {
+        var rebooted = after.Turns.Where(turn => turn.Input is Input.Boot && before.States.Any(role => role.Address == turn.Where))
+            .Select(turn => turn.Where.Node).ToSet();
+        IEnumerable<FaultAction> ofNodes =
+        [
+            .. after.Down.Union(rebooted).Except(before.Down).Select(node => new FaultAction.Crash(node)),
+            .. before.Down.Union(rebooted).Except(after.Down).Select(node => new FaultAction.Restart(node)),
+            .. after.Paused.Except(before.Paused).Select(node => new FaultAction.Pause(node)),
+        ];
+        List<PlayedStep> steps = [.. ofNodes.Select(fault => new PlayedStep.Fault(at, fault))];
+        steps.AddRange(PlayedStep.Between(at, PlanOf(before), PlanOf(after)));
+        if (after.HasLostMessage)
+        {
+            steps.Add(new PlayedStep.LeftOut(at, "the loss of a single message"));
+        }
+
+        return steps;
+    }
+
+    private static FaultPlan PlanOf(Scene scene) => FaultPlan.None with { Cuts = scene.Cuts, Links = scene.Rules };
+}

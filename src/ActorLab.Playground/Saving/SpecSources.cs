@@ -1,0 +1,62 @@
+namespace ActorLab.Playground;
+
+/// <summary>A reader's code as the project of a saved spec compiles it, beside the lab's packages.</summary>
+internal static class SpecSources
+{
+    public const string Edited = ".Edited";
+    public const string OwnAlgorithms = "Lab.Algorithms";
+
+    /// <summary>The changed files and their users move into an inner namespace, where they hide the packaged types.</summary>
+    public static Dictionary<string, string> OfClassic(Dictionary<string, string> files, List<string> changed, string into)
+    {
+        var moved = new Dependents().Of(files, changed);
+        var types = moved.SelectMany(path => Dependents.TypesOf(files[path])).ToHashSet();
+        var qualifier = $" {into.Split('.')[^2]}."; // as in Raft.Snapshot, where a member hides the type
+        var sources = moved.ToDictionary(path => path, path => WithLines(files[path], line => line.TrimEnd().TrimEnd(';').Split(' ') switch
+        {
+            ["namespace", var own] when own + Edited == into => $"namespace {into};",
+            ["namespace", var other] => $"using {other};\n\nnamespace {into};",
+            ["using", .., var name] words when words.Length > 2 && name.Split('.') is ["ActorLab", _, _, var type, ..] parts
+                && types.Contains(type) => line.Replace(string.Join('.', parts[..3]), into, StringComparison.Ordinal),
+            _ when line.Contains(qualifier, StringComparison.Ordinal) =>
+                types.Aggregate(line, (text, type) => text.Replace($"{qualifier}{type}.", $" {into}.{type}.", StringComparison.Ordinal)),
+            _ => line,
+        }));
+        sources["GlobalUsings.cs"] = """
+            global using ActorLab.Algorithms.Signatures;
+            global using EditorBrowsableAttribute = System.ComponentModel.EditorBrowsableAttribute;
+            global using EditorBrowsableState = System.ComponentModel.EditorBrowsableState;
+            global using Timer = ActorLab.Core.Timer;
+
+            """;
+        return sources;
+    }
+
+    /// <summary>A project takes no directives of a single-file program, so those become comments.</summary>
+    public static Dictionary<string, string> OfProgram(Dictionary<string, string> files)
+    {
+        var sources = files.ToDictionary(
+            file => file.Key, file => WithLines(file.Value, line => line is ['#', ':' or '!', ..] ? $"// {line}" : line));
+        sources["Lab.cs"] = """
+            using ActorLab.Core;
+
+            /// <summary>Takes the place of the lab's command line, so that the spec gets the algorithms of your program.</summary>
+            internal static class Lab
+            {
+                static Lab() => typeof(Lab).Assembly.EntryPoint!.Invoke(null, [Array.Empty<string>()]);
+
+                public static Seq<Algorithm> Algorithms { get; private set; }
+
+                public static Task<int> Run(string[] arguments, Seq<Algorithm> algorithms)
+                {
+                    Algorithms = algorithms;
+                    return Task.FromResult(0);
+                }
+            }
+
+            """;
+        return sources;
+    }
+
+    private static string WithLines(string text, Func<string, string> change) => string.Join('\n', text.Split('\n').Select(change));
+}

@@ -1,0 +1,128 @@
+using ActorLab.Core;
+using Akka.Actor;
+using Akka.TestKit;
+
+namespace ActorLab.Testing;
+
+/// <summary>
+/// A base class for specs in the style of Akka's <c>MultiNodeSpec</c>. Every node runs the same script, in which <see cref="RunOnAsync"/>
+/// gives work to some nodes and <see cref="EnterBarrierAsync"/> keeps all in step. The nodes are those of a <see cref="LabSpec"/>.
+/// </summary>
+/// <param name="options">The nodes, and the algorithm or the actors that they run.</param>
+/// <param name="output">Gets the logs of all nodes.</param>
+public abstract class MultiNodeLabSpec(SpecOptions options, ITestOutputHelper output)
+{
+    /// <summary>A script that fails breaks the barriers at once, so only one that hangs makes the others wait this long.</summary>
+    private static readonly TimeSpan BarrierLimit = TimeSpan.FromMinutes(5);
+
+    private readonly AsyncLocal<Script?> _script = new();
+
+    /// <summary>The node that runs this copy of the script.</summary>
+    protected NodeId Myself => Current.Node.Name;
+
+    /// <summary>The names of all nodes, whether they are up or not.</summary>
+    protected Set<NodeId> Nodes => Current.Spec.Names;
+
+    /// <summary>This node's actor system. After a restart it is a new one.</summary>
+    protected ActorSystem Sys => Current.Node.System;
+
+    /// <summary>This node's view of the cluster.</summary>
+    protected AkkaCluster Cluster => Current.Node.Cluster;
+
+    /// <summary>This node's test actor. There is no implicit sender, so pass it to <c>Tell</c>.</summary>
+    protected IActorRef TestActor => Current.Node.Kit.TestActor;
+
+    /// <summary>Injects faults. The script of any node may use it.</summary>
+    protected LabConductor TestConductor => Current.Conductor;
+
+    private Script Current => _script.Value
+        ?? throw new InvalidOperationException($"No node runs this code: put it into the script of {nameof(RunOnAllNodesAsync)}.");
+
+    /// <summary>Retries an assertion until it passes, by default for 15 seconds.</summary>
+    protected static Task AwaitAssertAsync(Action assertion, TimeSpan? duration = null) => Patience.AwaitAssert(assertion, duration);
+
+    /// <inheritdoc cref="AwaitAssertAsync(Action, TimeSpan?)"/>
+    protected static Task AwaitAssertAsync(Func<Task> assertion, TimeSpan? duration = null) => Patience.AwaitAssert(assertion, duration);
+
+    /// <summary>Starts a cluster, runs the script on all its nodes concurrently, and stops the cluster.</summary>
+    /// <exception cref="SpecFailure">A script failed. The message names the node.</exception>
+    protected async Task RunOnAllNodesAsync(Func<Task> script)
+    {
+        await using var spec = await LabSpec.Start(output, options with { IsScripted = true });
+        using var roles = new RoleWatch(spec, options.Subject);
+        await using var lives = new SpecLives(spec, exitsWhenRemoved: options.Actors is not null);
+        var conductor = new LabConductor(spec, lives);
+        await spec.RunOn(spec.Names, node =>
+        {
+            _script.Value = new Script(spec, node, conductor, roles);
+            return script();
+        });
+    }
+
+    /// <summary>Runs the code if this node is one of these. The other nodes go on at once.</summary>
+    protected void RunOn(Action thunk, params Set<NodeId> nodes)
+    {
+        if (IsOneOf(nodes))
+        {
+            thunk();
+        }
+    }
+
+    /// <inheritdoc cref="RunOn"/>
+    protected Task RunOnAsync(Func<Task> thunk, params Set<NodeId> nodes) => IsOneOf(nodes) ? thunk() : Task.CompletedTask;
+
+    /// <summary>Waits until the scripts of all nodes are here, also those of nodes that are down. Each name is used once.</summary>
+    /// <exception cref="SpecFailure">Another script failed, or ended without entering the barrier.</exception>
+    protected Task EnterBarrierAsync(string name) => Current.Node.Barrier(name, BarrierLimit);
+
+    /// <summary>The root of a node's actor paths, as in <c>Node(n2) / "user" / "echo"</c>.</summary>
+    protected ActorPath Node(NodeId name) => new RootActorPath(Current.Spec[name].Address);
+
+    /// <summary>Creates one of Akka's test probes on this node.</summary>
+    protected TestProbe CreateTestProbe() => Current.Node.Kit.CreateTestProbe();
+
+    /// <summary>Expects a message of this type at <see cref="TestActor"/> within 20 seconds, and returns it.</summary>
+    protected async Task<T> ExpectMsgAsync<T>() => await Current.Node.Kit.ExpectMsgAsync<T>();
+
+    /// <summary>Expects this message at <see cref="TestActor"/> within 20 seconds.</summary>
+    protected async Task<T> ExpectMsgAsync<T>(T message) => await Current.Node.Kit.ExpectMsgAsync(message);
+
+    /// <summary>
+    /// An actor that hands commands to one of the algorithm's roles on this node. The sender gets the role's reply, or
+    /// <see cref="Akka.Done"/> for an empty one, or a <see cref="Status.Failure"/> if the operation is refused or its outcome is unknown.
+    /// </summary>
+    /// <param name="name">The role's name, such as <c>client</c>.</param>
+    /// <param name="timeout">How long an operation may take; 15 seconds by default.</param>
+    protected IActorRef Role(string name, TimeSpan? timeout = null) =>
+        Sys.ActorOf(RoleProxy.For(Current.Node, name, options.Subject?.Form, timeout ?? Patience.Usual));
+
+    /// <summary>
+    /// A barrier that opens when one of these nodes leads the algorithm in its highest term. Every script gets the same answer.
+    /// </summary>
+    /// <param name="among">The candidates; all nodes if there are none. The followers are the other candidates.</param>
+    protected async Task<(NodeId Leader, Set<NodeId> Followers)> AwaitLeaderAsync(params Set<NodeId> among)
+    {
+        var candidates = among.IsEmpty ? Nodes : among;
+        var barrier = $"leader #{++Current.Elections}";
+        await EnterBarrierAsync(barrier);
+        var leader = await Current.Roles.LeaderAt(barrier, candidates);
+        return (leader, candidates.Remove(leader));
+    }
+
+    /// <summary>
+    /// Asserts that no turn so far, on any node, has broken a property of the algorithm. It waits until the run has evidence for each of
+    /// the named properties, or for one property if none is named.
+    /// </summary>
+    /// <exception cref="SpecFailure">A property is broken or unknown, or the evidence did not come within 15 seconds.</exception>
+    protected Task AssertPropertiesAsync(params string[] names) => Current.Roles.AssertProperties(names);
+
+    /// <summary>Code for no node, or for a misspelt one, would pass without running.</summary>
+    private bool IsOneOf(Set<NodeId> nodes) => nodes.IsEmpty || !nodes.IsSubsetOf(Nodes)
+        ? throw new ArgumentException($"RunOn needs some of the nodes {Nodes}, not {nodes}.")
+        : nodes.Contains(Myself);
+
+    private sealed record Script(LabSpec Spec, SpecNode Node, LabConductor Conductor, RoleWatch Roles)
+    {
+        public int Elections { get; set; }
+    }
+}

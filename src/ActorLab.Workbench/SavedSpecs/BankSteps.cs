@@ -1,0 +1,135 @@
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>
+/// Writes the steps of a run of the bank. Shards get other places on real nodes, so a round of customers on all nodes and accounts stands
+/// for the time between two faults.
+/// </summary>
+internal sealed class BankSteps(PlayedBank run, SpecScript script)
+{
+    /// <summary>Faults that are closer than this, in microseconds, strike together.</summary>
+    private const long Together = 150_000;
+
+    private const string CheckAll = "await Task.WhenAll(_possible.Keys.Select(key => Check(key, mustAnswer: true)));";
+
+    private readonly Set<NodeId> _nodes = NodeId.Range(run.Nodes);
+    private readonly Literals _literals = new(script.Name);
+    private readonly List<FaultAction> _faults = [];
+
+    /// <summary>The time of the last fault, while no customers have met it.</summary>
+    private long? _unservedSince;
+    private bool _hasJournalFaults;
+
+    public void Write()
+    {
+        script.OnAll("await ServeCustomers();", script.NextBarrier());
+        script.OnAll(CheckAll, script.NextBarrier());
+        foreach (var step in run.Steps)
+        {
+            switch (step)
+            {
+                case PlayedStep.Request request:
+                    Ask(request);
+                    break;
+                case PlayedStep.Fault { Action: FaultAction.Pause or FaultAction.Resume } pause:
+                    script.Strike(pause.Action);
+                    break;
+                case PlayedStep.Fault { Action: FaultAction.SetLinks(var rules) }:
+                    script.LeaveOut(rules.IsEmpty ? "link clear" : $"the link rules {string.Join("; ", rules)}");
+                    break;
+                case PlayedStep.Fault fault:
+                    Strike(fault.At, fault.Action);
+                    break;
+                case PlayedStep.JournalsHeal when _hasJournalFaults:
+                    Serve();
+                    script.Once("TestConductor.HealJournals();");
+                    _hasJournalFaults = false;
+                    break;
+                case PlayedStep.LeftOut leftOut:
+                    script.LeaveOut(leftOut.What);
+                    break;
+            }
+        }
+
+        Serve();
+        script.Once("await TestConductor.RecoverAsync();");
+        script.OnAll(
+            "Assert.True(_possible.Values.Any(totals => !totals.Contains(0)), \"No write was acknowledged, so there is no evidence.\");",
+            CheckAll);
+        script.LeaveOut("the checks that each entity runs only once and that every request is answered");
+    }
+
+    private void Serve()
+    {
+        if (_unservedSince is not null)
+        {
+            script.EndBlock();
+            script.OnAll("await ServeCustomers();", script.NextBarrier());
+            _unservedSince = null;
+        }
+    }
+
+    private void Ask(PlayedStep.Request request)
+    {
+        var node = request.Node is { } named ? new NodeId(named) : _nodes.Except(script.Down).FirstOrDefault();
+        var call = request.Name switch
+        {
+            "deposit" when run.HasAccounts => $"Deposit({Literals.Quote(request.Account)}, {_literals.Of(request.Amount)})",
+            "balance" when run.HasAccounts => $"Check({Literals.Quote(request.Account)}, mustAnswer: {_literals.Of(_faults.Count == 0)})",
+            "ticket" when run.HasTickets => "TakeTickets(1)",
+            "visit" => "Try(branch => branch.Visit())",
+            "visits" => "Try(branch => branch.KnownVisits())",
+            "display" => "Try(branch => branch.DisplayedTicket())",
+            _ => null,
+        };
+        if (call is null || !_nodes.Contains(node))
+        {
+            script.LeaveOut($"bank {request.Name} on {node.Name ?? "a later node"}");
+            return;
+        }
+
+        script.On(script.Name(node), $"await {call};");
+    }
+
+    private void Strike(long at, FaultAction fault)
+    {
+        // In a whole cluster, the node that had a write in the played run gets one here too.
+        var isAtWrite = fault is FaultAction.Crash(var crashed) && _faults is [FaultAction.CrashAtWrite armed] && armed.Node == crashed;
+        if (at - _unservedSince > Together || isAtWrite)
+        {
+            Serve();
+        }
+
+        _unservedSince = at;
+        _faults.Add(fault);
+        _hasJournalFaults |= fault is FaultAction.Journal or FaultAction.CrashAtWrite;
+        switch (fault)
+        {
+            case FaultAction.Crash(var node) when isAtWrite && _nodes.Contains(node):
+                script.Once(
+                    $"await AwaitAssertAsync(() => Assert.False(TestConductor.IsUp({script.Name(node)}), \"{node} had no write.\"));");
+                script.Down = script.Down.Add(node);
+                break;
+            case FaultAction.Stop(var node) when IsDowned(node):
+                script.Once("// The split-brain resolver downs one side.");
+                script.Once("await AwaitAssertAsync(() => Assert.Contains(Nodes, node => !TestConductor.IsUp(node)), Limit);");
+                script.Down = script.Down.Add(node);
+                break;
+            case FaultAction.Journal journal when _nodes.Contains(journal.Node):
+                script.Once(journal.Fails
+                    ? $"TestConductor.FailJournal({script.Name(journal.Node)});"
+                    : $"TestConductor.DelayJournal({script.Name(journal.Node)}, {_literals.Of(journal.Delay)});");
+                break;
+            case FaultAction.CrashAtWrite(var node, var isStored) when _nodes.Contains(node):
+                script.Once($"TestConductor.ExitAtNextWrite({script.Name(node)}{(isStored ? ", stored: true" : "")});");
+                break;
+            default:
+                script.Strike(fault);
+                break;
+        }
+    }
+
+    /// <summary>Whether a node that ends by itself does so during a partition, where it cannot have left in order.</summary>
+    private bool IsDowned(NodeId node) => _nodes.Contains(node) && script.SideOf(node) != _nodes;
+}

@@ -1,0 +1,148 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>A played run of the bank, or of another application with a class <c>Branch</c>.</summary>
+/// <param name="Nodes">How many started.</param>
+/// <param name="Requests">The methods that its <c>Branch</c> has.</param>
+/// <param name="Steps">In order of time.</param>
+/// <param name="Broken">The properties that the run broke.</param>
+/// <param name="Hocon">The user's own settings; null for none.</param>
+internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedStep> Steps, Seq<string> Broken, string? Hocon = null)
+{
+    private const string Name = "SavedBankSpec";
+
+    /// <summary>The part of every such spec that checks the answers.</summary>
+    private const string Ledger = """
+            /// <summary>A write without an answer may or may not have taken effect, so both totals stay possible.</summary>
+            private async Task Add(string key, long amount, Func<Branch, Task<long>> write)
+            {
+                var isAcknowledged = await Try(write) is not null;
+                lock (_possible)
+                {
+                    var before = _possible.GetValueOrDefault(key, [0]);
+                    var after = before.Select(total => total + amount);
+                    _possible[key] = [.. isAcknowledged ? after : before.Union(after)];
+                }
+            }
+
+            private async Task Check(string key, bool mustAnswer)
+            {
+                long? total = null;
+                await AwaitAssertAsync(async () =>
+                {
+                    if (mustAnswer && !TestConductor.IsUp(Myself))
+                    {
+                        await TestConductor.RecoverAsync(); // The resolver can down a node well after a fault has ended.
+                    }
+
+                    total = await Try(branch => Read(branch, key));
+                    Assert.True(total is not null || !mustAnswer, $"{key} does not answer.");
+                }, Limit);
+                var possible = _possible.GetValueOrDefault(key, [0]);
+                Assert.True(
+                    total is null || possible.Contains(total.Value),
+                    $"A write was lost or repeated: {key} is {total}, and must be {string.Join(" or ", possible)}.");
+            }
+
+            /// <summary>Returns null if the request fails, or this node is down.</summary>
+            private async Task<long?> Try(Func<Branch, Task<long>> request)
+            {
+                try
+                {
+                    return Branches.TryGetValue(Sys, out var branch) ? await request(branch) : null;
+                }
+                catch (Exception)
+                {
+                    return null;
+                }
+            }
+        """;
+
+    public bool HasAccounts => Requests.Contains("Deposit") && Requests.Contains("BalanceOf");
+
+    public bool HasTickets => Requests.Contains("TakeTickets") && Requests.Contains("LastTicket");
+
+    /// <exception cref="BadInput">No spec could assert anything about this application.</exception>
+    public SavedSpec ToSpec()
+    {
+        if (!HasAccounts && !HasTickets)
+        {
+            throw new BadInput("A spec would have nothing to assert: Branch needs Deposit and BalanceOf, or TakeTickets and LastTicket.");
+        }
+
+        var script = new SpecScript(NodeId.Range(Nodes));
+        new BankSteps(this, script).Write();
+        var settings = (Hocon ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Select(line => $"\n            {Literals.Quote(line)},");
+        var config = Hocon is null ? ""
+            : $"\n        Config = string.Join('\\n', new string[]\n        {{{string.Concat(settings)}\n        }}),";
+        return SavedSpec.Of(Name, script, Broken, ["ActorLab.Bank", "Akka.Actor", "System.Runtime.CompilerServices"], $$"""
+            public sealed class {{Name}}(ITestOutputHelper output) : MultiNodeLabSpec(Options, output)
+            {
+                private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
+                private static readonly ConditionalWeakTable<ActorSystem, Branch> Branches = new();
+
+                /// <summary>For each account or counter, the totals that the answers so far allow.</summary>
+                private readonly Dictionary<string, long[]> _possible = [];
+                private long _lastAmount;
+
+                private static SpecOptions Options => new()
+                {
+                    Nodes = {{Nodes}},
+                    Actors = async system => Branches.Add(system, await Branch.Open(system)),{{config}}
+                };
+
+                [Fact]
+                public Task No_acknowledged_write_is_lost() => RunOnAllNodesAsync(async () =>
+                {
+            {{script.ToText()}}
+                });
+
+            {{Customers()}}
+
+            {{Ledger}}
+            }
+            """);
+    }
+
+    private string Customers()
+    {
+        List<string> writes = [];
+        List<string> methods = [];
+        if (HasAccounts)
+        {
+            writes.Add(""".. Enumerable.Range(0, 30).Select(number => Deposit($"account-{number}", amount))""");
+            methods.Add(
+                "private Task Deposit(string account, long amount) => Add(account, amount, branch => branch.Deposit(account, amount));");
+        }
+
+        if (HasTickets)
+        {
+            writes.Add("TakeTickets(amount)");
+            methods.Add("""private Task TakeTickets(long count) => Add("tickets", count, branch => branch.TakeTickets(count));""");
+        }
+
+        var read = (HasAccounts, HasTickets) switch
+        {
+            (true, true) => """key == "tickets" ? branch.LastTicket() : branch.BalanceOf(key)""",
+            (true, false) => "branch.BalanceOf(key)",
+            _ => "branch.LastTicket()",
+        };
+        return $$"""
+                /// <summary>Stands for the steady load. It writes everywhere, so a fault finds a write wherever the actors live.</summary>
+                private Task ServeCustomers()
+                {
+                    var amount = Interlocked.Increment(ref _lastAmount);
+                    return TestConductor.IsUp(Myself)
+                        ? Task.WhenAll([{{string.Join(", ", writes)}}])
+                        : Task.CompletedTask;
+                }
+
+                {{string.Join("\n\n    ", methods)}}
+
+                private static Task<long> Read(Branch branch, string key) => {{read}};
+            """;
+    }
+}

@@ -1,0 +1,76 @@
+using ActorLab.Console;
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+/// <summary>Something that happened in a run that is saved as a spec. Labs and the playground describe their runs in these terms.</summary>
+/// <param name="At">In microseconds. It orders the steps, and a spec never waits for it.</param>
+internal abstract record PlayedStep(long At)
+{
+    /// <summary>The faults that lead from one plan's partitions, link rules and journals to the next one's.</summary>
+    public static IEnumerable<PlayedStep> Between(long at, FaultPlan before, FaultPlan after)
+    {
+        if (before.Cuts != after.Cuts)
+        {
+            yield return new Fault(at, new FaultAction.Cut(after.Cuts));
+        }
+
+        if (before.Links != after.Links)
+        {
+            yield return new Fault(at, new FaultAction.SetLinks(after.Links));
+        }
+
+        foreach (var begun in after.OfJournals.Except(before.OfJournals))
+        {
+            yield return new Fault(at, begun);
+        }
+
+        if (after.OfJournals.IsEmpty && before.OfJournals.OfType<FaultAction.Journal>().Any())
+        {
+            yield return new JournalsHeal(at);
+        }
+    }
+
+    /// <summary>Null for a command that only reads, or whose effect shows in the run's turns and faults.</summary>
+    public static PlayedStep? OfCommand(long at, string palette, string command) => (palette, command) switch
+    {
+        ("time", "deliver" or "drop" or "duplicate" or "hold") => new LeftOut(at, $"time {command}, which acts on a single message"),
+        ("clocks", "skew" or "drift" or "bound") => new LeftOut(at, $"clocks {command}: all nodes have one clock"),
+        (_, "crash-after") => new LeftOut(at, $"{palette} {command}: the node crashes between two steps instead"),
+        ("actor", "crash") or ("cluster", "down" or "down-unreachable" or "join") or ("node", "add" or "starve")
+            or ("bank", "configure") or ("scenario", "stop") => new LeftOut(at, $"{palette} {command}"),
+        ("journal", "heal") => new JournalsHeal(at),
+        _ => null,
+    };
+
+    /// <summary>The same for a run of the bank, whose requests are commands too.</summary>
+    public static PlayedStep? OfBankCommand(long at, string palette, string command, CommandContext c) => (palette, command) switch
+    {
+        ("bank", "deposit") => new Request(at, c.NodeOrNull("node"), command, c.Text("account"), c.Integer("amount")),
+        ("bank", "balance") => new Request(at, c.NodeOrNull("node"), command, c.Text("account")),
+        ("bank", "ticket" or "visit" or "visits" or "display") => new Request(at, c.NodeOrNull("node"), command),
+        ("bank", "stall") => new LeftOut(at, "bank stall, which lasts for a time"),
+        ("bank", "restart") when c.Flag("fresh") => new LeftOut(at, "the erasing of the journal by bank restart --fresh"),
+        _ => OfCommand(at, palette, command),
+    };
+
+    internal sealed record Fault(long At, FaultAction Action) : PlayedStep(At);
+
+    internal sealed record JournalsHeal(long At) : PlayedStep(At);
+
+    /// <summary>A role gets a message from outside. Its number is 0 if it cannot be answered.</summary>
+    internal sealed record Invoked(long At, Address Role, long Number, object Command, bool IsTyped) : PlayedStep(At);
+
+    internal sealed record Completed(long At, Invoked Operation, Type? Reply) : PlayedStep(At);
+
+    internal sealed record Elected(long At, NodeId Leader) : PlayedStep(At);
+
+    /// <summary>The properties for which the run had evidence when its first fault came.</summary>
+    internal sealed record Reached(long At, Seq<string> Properties) : PlayedStep(At);
+
+    /// <summary>A request to the bank. Without a node, it went to the first that was running.</summary>
+    internal sealed record Request(long At, string? Node, string Name, string Account = "", long Amount = 1) : PlayedStep(At);
+
+    /// <summary>A step that no spec can take.</summary>
+    internal sealed record LeftOut(long At, string What) : PlayedStep(At);
+}

@@ -1,0 +1,64 @@
+namespace ActorLab.Lab;
+
+/// <summary>A played run as the source of a multi-node spec.</summary>
+/// <param name="Name">That of its class.</param>
+/// <param name="Text">Its source file.</param>
+/// <param name="LeftOut">The steps that it cannot express. Its first comment lists them too.</param>
+internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut)
+{
+    /// <summary>The name of its project's assembly.</summary>
+    public const string Assembly = "ActorLab.Edited";
+
+    /// <summary>Puts a spec's file together.</summary>
+    /// <param name="name">The name of its class.</param>
+    /// <param name="script">Its steps.</param>
+    /// <param name="broken">The properties that the played run broke.</param>
+    /// <param name="namespaces">Those that it imports beside the test kit's.</param>
+    /// <param name="declarations">All that follows the imports.</param>
+    public static SavedSpec Of(
+        string name, SpecScript script, IEnumerable<string> broken, IEnumerable<string> namespaces, string declarations)
+    {
+        List<string> lines = ["// Saved from a run in ActorLab. It needs the package ActorLab.Testing and xunit 2."];
+        if (string.Join(", ", broken) is not "" and var names)
+        {
+            lines.Add($"// That run broke: {Literals.Printable(names)}.");
+            lines.Add("// Real nodes choose their own order of messages, so see this spec fail before you fix the code.");
+        }
+
+        lines.AddRange(script.LeftOut.Select(what => $"// Left out: {what}."));
+        var imports = namespaces.Union(["ActorLab.Testing", "Xunit", "Xunit.Abstractions"]).Order(StringComparer.Ordinal);
+        lines.AddRange([.. imports.Select(import => $"using {import};"), "using static ActorLab.Testing.Names;", "", declarations, ""]);
+        return new SavedSpec(name, string.Join('\n', lines), script.LeftOut);
+    }
+
+    /// <summary>The files, by path, of a project in which <c>dotnet test</c> runs the spec.</summary>
+    /// <param name="sources">The code under test, unless the packages have it.</param>
+    /// <param name="library">The path of an assembly that has that code; null for none.</param>
+    public Dictionary<string, string> ToProject(IReadOnlyDictionary<string, string> sources, string? library = null)
+    {
+        var files = sources.ToDictionary(source => $"src/{source.Key}", source => source.Value);
+        var reference = library is null ? "" : $"\n    <Reference Include=\"{System.Security.SecurityElement.Escape(library)}\" />";
+        files[$"{Name}.cs"] = Text;
+        files[$"{Name}.csproj"] = $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <TargetFramework>net10.0</TargetFramework>
+                <ImplicitUsings>enable</ImplicitUsings>
+                <Nullable>annotations</Nullable>
+                <!-- An assembly of this name sees the internal types of the lab's algorithms. -->
+                <AssemblyName>{Assembly}</AssemblyName>
+                <!-- A program of your own brings a second entry point. -->
+                <NoWarn>CS7022</NoWarn>
+              </PropertyGroup>
+              <ItemGroup>
+                <PackageReference Include="ActorLab.Testing" Version="{typeof(SavedSpec).Assembly.GetName().Version!.ToString(3)}" />
+                <PackageReference Include="Microsoft.NET.Test.Sdk" Version="18.11.0" />
+                <PackageReference Include="xunit" Version="2.9.3" />
+                <PackageReference Include="xunit.runner.visualstudio" Version="3.1.5" />{reference}
+              </ItemGroup>
+            </Project>
+
+            """;
+        return files;
+    }
+}

@@ -1,0 +1,32 @@
+// Saves a run of the playground as a TestKit spec, with the code that ran.
+import { download } from "../base/dom.js";
+import { openSpecSheet } from "../run/spec-sheet.js";
+import { isSource, Work } from "./work.js";
+import { zipOf } from "./zip.js";
+
+/** @typedef {import("./engine-backend.js").EngineBackend} Backend */
+
+const SECONDS_TO_WRITE = 120;
+
+/** @type {(backend: Backend, readCode: () => Promise<object>) => Promise<void>} */
+export function openSpec(backend, readCode) {
+  backend.pause();
+  return openSpecSheet(async () => {
+    const { name, text, project } = await backend.ask({ ...await readCode(), do: "spec" }, SECONDS_TO_WRITE);
+    const saveProject = async () => {
+      download(`${name}.zip`, zipOf(project));
+      return `Unpack ${name}.zip, and run dotnet test in its folder.`;
+    };
+    return { name, text, saveProject };
+  });
+}
+
+/** @type {(backend: Backend, code: import("./code.js").RunCode) => Promise<void>} */
+export const openSpecOfRoles = (backend, { toShare: { folder, edits = {} } }) => openSpec(backend, async () => {
+  backend.engine.packs.add("whole"); // The lean pack has no writer.
+  if (!folder) return {};
+  const work = new Work(folder, backend.notice);
+  await work.load();
+  const files = Object.entries({ ...work.originals, ...edits }).filter(([path]) => isSource(path));
+  return { kind: folder.kind, files: Object.fromEntries(files), changed: Object.keys(edits) };
+});

@@ -1,0 +1,131 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using ActorLab.Playground;
+
+namespace ActorLab.Tests.Playground;
+
+/// <summary>What "Save as spec" writes. <c>.ci/saved-specs</c> compiles and runs the specs that these tests keep.</summary>
+public sealed class SavedSpecTests
+{
+    private const string Alone = """{"users": "none"}""";
+
+    /// <summary>Without CheckQuorum, an isolated leader goes on leading.</summary>
+    private const string Stubborn = """{"users": "none", "values": {"prevote": 0}}""";
+
+    [Fact]
+    public void A_fault_strikes_whichever_node_leads()
+    {
+        var page = Do(Page.Watch("raft", Alone), "raft put colour blue");
+        var leader = LeaderOf(page);
+        Do(page, $"node kill {leader}", "raft put colour red", $"node start {leader}", $"raft get colour --node {leader}");
+
+        var spec = Keep(page, "failover");
+
+        Assert.Matches(@"(?s)ExitAsync\(leader\).*AwaitLeaderAsync\(followers\[0\], followers\[1\]\).*RestartAsync\(leader\)", spec);
+        Assert.Contains("""Tell(new KvCommand.Put("colour", "red"), TestActor)""", spec, StringComparison.Ordinal);
+        Assert.Matches("""AssertPropertiesAsync\([^)]*"Linearizability""", spec);
+        Assert.DoesNotMatch("Left out|Delay|Sleep", spec);
+    }
+
+    [Fact]
+    public void A_step_that_no_spec_can_take_is_named_at_the_top_and_in_its_place()
+    {
+        var page = Do(Page.Watch("raft", Alone), "raft put colour blue", "node pause n2", "node resume n2", "clocks skew n1 1s");
+        var spec = page.Ask("spec").Text("text");
+        Assert.Equal(2, Regex.Count(spec, "// Left out: the pause of n2"));
+        Assert.Equal(2, Regex.Count(spec, "// Left out: clocks skew"));
+    }
+
+    [Fact]
+    public void Texts_link_rules_and_one_way_partitions_become_code()
+    {
+        var page = Do(Page.Watch("raft", Alone), """raft put 'a"b' 'grün'""", "link duplicate", "partition one-way 'n1>n2'");
+        var spec = Keep(page, "links");
+        Assert.Contains("""new KvCommand.Put("a\"b", "gr\u00fcn")""", spec, StringComparison.Ordinal);
+        Assert.Matches(@"(?s)SetLinkRulesAsync\(new LinkRule.Duplicate.*BlackholeAsync\(.*Direction.Send", spec);
+    }
+
+    [Theory]
+    [InlineData("paxos", false, "nothing to assert")]
+    [InlineData("generals", false, "synchronous rounds")]
+    [InlineData("peterson", true, "textbook model")]
+    public void A_run_that_no_spec_could_check_is_refused(string name, bool isSteered, string why) =>
+        Assert.Contains(why, (isSteered ? Page.Steer(name) : Page.Watch(name)).Ask("spec").Text("error"), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("paxos")]
+    [InlineData("commit")]
+    [InlineData("multi-paxos")]
+    [Trait("Tier", "Weekly")]
+    public void A_run_with_the_algorithms_own_users_is_saved(string name)
+    {
+        var setup = Page.With("{}", ("name", name));
+        var saved = Page.With("""{"branches": [["@700000 node restart n2", "@1200000"]]}""", ("setup", setup));
+        Assert.Matches("(?s)ExitAsync.*RestartAsync.*AssertPropertiesAsync", Keep(new Page().Do("open", ("saved", saved)), name));
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public void A_mutants_run_requires_no_reply_that_correct_code_would_not_give()
+    {
+        var spec = Keep(ReadAtDeposedLeader(Page.Watch("raft:reads-at-once", Stubborn)), "mutant");
+        Assert.Contains("That run broke: Linearizability.", spec, StringComparison.Ordinal);
+        Assert.Matches(@"KvCommand.Get.*\s+await ExpectMsgAsync<object>", spec);
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public void An_edited_algorithm_is_saved_with_its_source()
+    {
+        var files = CodeTests.SourcesOf("raft.json");
+        var path = files.Single(file => file.Key.EndsWith("RaftServer.Clients.cs", StringComparison.Ordinal)).Key;
+        var originals = Page.With("{}", (path, files[path]));
+        files[path] = files.Text(path).Replace("== Access.StaleRead;", "== Access.StaleRead || state.Leadership is not null;");
+        var page = ReadAtDeposedLeader(CodeTests.Running("classic", files, originals).Open(Page.With(Stubborn, ("name", "raft"))));
+
+        var spec = Keep(page, "edited", ("kind", "classic"), ("files", files), ("changed", new JsonArray(path)));
+
+        Assert.Matches("(?s)That run broke.*namespace ActorLab.Algorithms.Raft.Edited;", spec);
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public void A_program_of_your_own_is_saved_with_its_source()
+    {
+        var files = CodeTests.SourcesOf("own.json");
+        var page = CodeTests.Running("own", files).Open(Page.With("""{"name": "mylock:forgetful"}""")).Until(now => now.Broken.Count > 0);
+        Assert.Contains("Tell(new Take(), TestActor)", Keep(page, "own", ("kind", "own"), ("files", files)), StringComparison.Ordinal);
+    }
+
+    private static Page ReadAtDeposedLeader(Page page)
+    {
+        var old = LeaderOf(Do(page, "raft put colour blue"));
+        Do(page, $"raft get colour --node {old}", $"partition isolate {old}").Until(now => LeaderOf(now) != old);
+        Do(page, $"raft put colour red --node {LeaderOf(page)}").Do("step"); // At one instant, the two would overlap.
+        return Do(page, $"raft get colour --node {old}");
+    }
+
+    private static string LeaderOf(Page page) => Regex.Matches(page.Ask("spec").Text("text"), @"// (n\d) led")[^1].Groups[1].Value;
+
+    /// <summary>Types each line when the one before has been answered.</summary>
+    private static Page Do(Page page, params string[] lines) =>
+        lines.Aggregate(page, (before, line) => before.Type(line).Until(now => now.Play.List("waiting").Count == 0));
+
+    /// <summary>Returns the spec, and writes its project to a folder in <c>ACTORLAB_SAVED_SPECS</c> if that is set.</summary>
+    private static string Keep(Page page, string folder, params (string Name, JsonNode? Value)[] code)
+    {
+        var saved = page.Ask("spec", code);
+        Assert.True(saved["error"] is null, $"{saved["error"]}");
+        if (Environment.GetEnvironmentVariable("ACTORLAB_SAVED_SPECS") is { } root)
+        {
+            foreach (var (name, text) in saved.Object("project"))
+            {
+                var path = Path.Combine(root, folder, name);
+                Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+                File.WriteAllText(path, $"{text}");
+            }
+        }
+
+        return saved.Text("text");
+    }
+}
