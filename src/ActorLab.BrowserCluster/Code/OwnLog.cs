@@ -57,7 +57,7 @@ internal sealed class OwnLog(Assembly own) : TextWriter
                 text += text == cause.Message ? $" ({cause.GetType().Name})" : $" ({cause.GetType().Name}: {cause.Message})";
             }
 
-            var actor = line.LogSource.Split('#')[0].Split('/')[^1].TrimEnd(')', ']');
+            var actor = line.LogSource.Split('#')[0].Split('/')[^1].TrimEnd(']');
             Add(node, line switch { Error => "error", Warning => "warn", _ => "info" }, $"[{actor}] {text}");
         }
         else if (message is AllDeadLetters letter && letter.Message?.GetType().Assembly == own)

@@ -29,7 +29,7 @@ internal static class ClusterFrames
             ClusterSetup.Name, new Dictionary<string, int>(), Summary, "", HasLeaders: false, [],
             Array.ConvertAll(now.Verdicts, verdict => verdict.ToFrame()))
         {
-            Load = new LoadStatus(run.Setup.Rate, now.Requests.Summary),
+            Load = run.Setup is { Code: not null, Rate: 0 } ? null : new LoadStatus(run.Setup.Rate, now.Requests.Summary),
             Periods = now.Periods,
             Operations = now.Operations,
         };

@@ -1,0 +1,215 @@
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+using ActorLab.Specs.Live;
+using ActorLab.Specs.Pages;
+using ActorLab.Specs.Seeded;
+using Microsoft.Playwright;
+
+namespace ActorLab.Specs.Playground;
+
+/// <summary>A reader's own actors on the Akka.Cluster of the published playground.</summary>
+public sealed class OwnActorsSpecs
+{
+    private const string Status = "akka-code [role=status]";
+
+    private static readonly string Examples = Path.Combine(PageSpecs.Root, "docs", "examples", "Actors");
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "CI")]
+    public async Task A_reply_before_Persist_loses_a_write_under_the_same_faults_and_its_link_shows_the_code_first()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open(ServedSite.LinkTo("""
+            {"saved": {"setup": {"name": "akka"}, "branches": [["@12000000 journal fail", "@12000000 bank deposit account-1 100",
+              "@13000000 journal heal", "@26000000 bank balance account-1", "@27000000"]]}}
+            """));
+        await page.Shows("run-verdict.holds");
+        await ReplyEarly(page);
+        await page.Shows(".whose", "the lab's version");
+        await Run(page);
+        await page.Shows("run-verdict.broken", "For key account-1");
+
+        var link = await page.Link();
+        site.Served.Clear();
+        var fresh = await site.Open(link);
+        await fresh.Shows(".editor", "return;");
+        await fresh.Shows("page-notice", "This link carries code");
+        Assert.DoesNotContain(site.Served, file => file.Path.Contains("/engine/", StringComparison.Ordinal));
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task Each_puzzle_is_broken_by_its_faults_and_solved_by_its_fix_but_not_by_doing_less()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#akka/lost-deposit");
+        await page.Shows("akka-puzzle", "Not solved: No Lost Writes is broken");
+        await RunWith(page, "Account.cs", "Sender.Tell(new Balance(_balance + deposit.Amount));", "");
+        await page.Shows("akka-puzzle", "Not solved: Requests Are Answered is broken");
+        await RunWith(page, "Account.cs", "private void Store", "private new void Persist<T>(T e, Action<T> then) => then(e); void Store");
+        await page.Shows("akka-puzzle", "Not solved: No Lost Writes is broken");
+        await page.EvaluateAsync("localStorage.clear()");
+
+        var puzzles = JsonNode.Parse(File.ReadAllText(Path.Combine(Examples, "applications.json")))!.AsArray()
+            .Where(application => application!["fix"] is not null);
+        foreach (var puzzle in puzzles)
+        {
+            await page.Visit("#puzzles/akka");
+            await page.ClickAsync($"a[href='#akka/{puzzle!["name"]}']");
+            await page.Shows($"akka-puzzle:has-text('{puzzle["title"]}')", "is broken");
+            var fix = puzzle["fix"]!;
+            await RunWith(page, $"{fix["file"]}", $"{fix["wrong"]}", $"{fix["right"]}");
+            await page.Shows("akka-puzzle", "Solved: all properties hold");
+        }
+
+        await page.Visit("#puzzles/akka");
+        await page.Shows(".puzzles .good");
+        Assert.Equal(5, await page.Locator(".puzzles .good").CountAsync());
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task Each_starting_point_shows_its_actors_and_their_log()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#puzzles/akka");
+        foreach (var (name, actor, line) in new[]
+        {
+            ("two-actors", "ponger answered", "from n2"), ("supervisor", "worker done", "Job 5 has failed"),
+            ("singleton", "machine last", "Issued ticket 1"), ("sharded-entity", "account-1 balance", "which makes"),
+        })
+        {
+            await page.Visit($"#akka/{name}");
+            await page.Shows("akka-stage .held", actor);
+            await page.GoToSecond(12);
+            await page.Shows("akka-story li", line);
+            await page.Shows("run-verdict.holds");
+        }
+
+        await page.FillAsync(".prompt input", "bank ticket");
+        await page.PressAsync(".prompt input", "Enter");
+        await page.Shows("run-console", "TakeTickets(long), which the class Branch lacks");
+        await page.Press("Add a file…");
+        await page.FillAsync("dialog input", "account");
+        await page.Press("Add");
+        await page.Shows("dialog .bad", "a name of its own");
+        await page.FillAsync("dialog input", "Greeter");
+        await page.Press("Add");
+        await page.Replace("Akka.Actor", "Akka.Acter");
+        await Run(page);
+        await page.Shows("akka-code .results", "Greeter.cs:1");
+        await page.Press("Reset…");
+        await page.Press("Discard them");
+        await page.Shows(Status, "The lab's own version runs");
+        await page.GoToSecond(12);
+        await page.Press("Code");
+        await page.IsLegible();
+        await page.IsAccessible();
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task Code_that_would_keep_the_thread_gets_one_sentence_and_its_text_is_kept()
+    {
+        const string Handler = "Receive<Job>(job =>\n    {";
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#akka/supervisor");
+        await page.Shows(Status, "version runs");
+        await RunWith(page, "Actors.cs", Handler, "ReceiveAsync<Job>(async job => { await Task.Delay(-1);");
+        await page.GoToSecond(25);
+        await page.Shows("akka-story li", "20 s in an await");
+        foreach (var (code, sentence) in new[]
+        {
+            ("while (true) { try { while (true) { } } catch { } }", "is still in a loop"),
+            ("new TaskCompletionSource().Task.Wait();", "has blocked"),
+            ("Self.Tell(job); return;", "is in a loop of messages"),
+            ("while (true) { Thread.Sleep(100); }", "has blocked"),
+            ("new SemaphoreSlim(0).Wait();", "blocks until another thread"),
+            ("int Deep(int n) => Deep(n + 1) + 1; Deep(0);", "has filled the stack"),
+            ("new Thread(() => { }).Start();", "starts a thread"),
+        })
+        {
+            await RunWith(page, "Actors.cs", Handler, Handler + code);
+            await page.Shows(".ending", $"line 37 of Actors.cs {sentence}");
+        }
+
+        await page.ReloadAsync();
+        await page.Shows(Status, "This code has changes");
+        await page.Replace("new Thread(() => { }).Start();", "Thread.Sleep(100);");
+        await Run(page);
+        await page.Shows("akka-story li", "Job 2 is done");
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task Akkas_ordinary_APIs_work_with_new_message_types_and_the_run_repeats_in_a_branch_and_from_a_link()
+    {
+        var link = JsonNode.Parse("""
+            {"folder": {"kind": "actors", "name": "supervisor"}, "edits": {}, "saved": {"branches": [["@16000000"]], "setup": {
+              "name": "akka", "values": {"nodes": 2},
+              "hocon": "akka.actor.deployment { /driver/pool { router = round-robin-pool, nr-of-instances = 3 } }"}}}
+            """)!;
+        link["edits"]!["Branch.cs"] = File.ReadAllText(Path.Combine(PageSpecs.Root, "tests/ActorLab.Specs/Playground/akka-apis.cs.txt"));
+        await using var site = await ServedSite.Start();
+        var page = await site.Open(ServedSite.LinkTo(link.ToJsonString()));
+        await Run(page);
+        foreach (var line in new[] { "remote n2 True", "fsm 7", "pool 3", "deployed n2", "piped 42", "snapshot n2", "event later" })
+        {
+            await page.Shows("akka-story li", line);
+        }
+
+        await page.GoToSecond(14);
+        await page.Type("node kill n2");
+        await page.Shows("[data-node=n2].down");
+        var fresh = await site.Open(await page.Link());
+        await fresh.ClickAsync("akka-settings .primary");
+        await fresh.Shows("[data-node=n2].down");
+        Assert.Equal(await page.TraceHash(), await fresh.TraceHash());
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task The_downloaded_project_holds_in_a_simulation_until_it_replies_early()
+    {
+        await using var site = await ServedSite.Start();
+        using var place = new Workplace { Limit = TimeSpan.FromMinutes(10) };
+        var page = await site.Open("#code/akka");
+        await Simulate("right", exit: 0);
+        await page.Press("Code");
+        await ReplyEarly(page);
+        Assert.Contains("the adds before it sum to", await Simulate("wrong", exit: 1), StringComparison.Ordinal);
+
+        async Task<string> Simulate(string folder, int exit)
+        {
+            var download = await page.RunAndWaitForDownloadAsync(() => page.Press("Download as a project"));
+            await ZipFile.ExtractToDirectoryAsync(await download.PathAsync(), Path.Combine(place.Folder, folder));
+            return await place.Lab(exit, "simulate", "--app", $"{folder}/BankTest.cs", "--runs=3", "--threads=1", "--shrink-time=0");
+        }
+    }
+
+    private static async Task ReplyEarly(IPage page)
+    {
+        await page.Press("Code");
+        await page.Replace("}));", "}); });");
+        await page.Replace("deposit => Persist", "deposit => { Sender.Tell(new Balance(_balance + deposit.Amount)); Persist");
+        await page.Replace("Apply(deposited);", "Apply(deposited); return;");
+    }
+
+    private static Task Run(IPage page) => page.ClickAsync("akka-code .primary");
+
+    /// <summary>Runs the lab's version of a file with one replacement, which may span lines, unlike one in the editor's search.</summary>
+    private static async Task RunWith(IPage page, string file, string text, string with) => Assert.True(await page.EvaluateAsync<bool>(
+        """
+        ([file, text, replacement]) => {
+          const code = document.querySelector("akka-code");
+          code.work.change(file, code.work.originals[file].replace(text, replacement));
+          return code.work.isChanged && code.run();
+        }
+        """,
+        new[] { file, text, with }));
+}
