@@ -78,6 +78,7 @@ export class AkkaPlayer extends HTMLElement {
     this.#view.verdict.append(this.#ending, this.#code.whose);
     this.#view.console.head.append(promptOf(backend));
     this.#view.centre.append(make("p", { class: "hint" }, HOW), transport, branchesOf(backend, { canCompare: false }));
+    this.#view.state.hidden = true; // Before the first frame, it would take half of an editor's height.
     this.#view.extras.append(this.#code, this.#settings);
     this.append(this.bar, this.#view, this.#progress);
     backend.onProgress = text => say(this.#progress, text);

@@ -88,6 +88,10 @@ public sealed class OwnActorsSpecs
             await page.Shows("run-verdict.holds");
         }
 
+        await page.Press("Code");
+        await page.IsLegible();
+        await page.IsAccessible();
+        await page.Press("Code");
         await page.FillAsync(".prompt input", "bank ticket");
         await page.PressAsync(".prompt input", "Enter");
         await page.Shows("run-console", "TakeTickets(long), which the class Branch lacks");
@@ -103,10 +107,6 @@ public sealed class OwnActorsSpecs
         await page.Press("Reset…");
         await page.Press("Discard them");
         await page.Shows(Status, "The lab's own version runs");
-        await page.GoToSecond(12);
-        await page.Press("Code");
-        await page.IsLegible();
-        await page.IsAccessible();
         Assert.Empty(site.Errors);
     }
 
