@@ -31,7 +31,7 @@ internal sealed record Frame(long Now, NodeFrame[] Nodes, string[] Cuts, RuleFra
     /// <summary>The lines and tables of the experiment that a lab belongs to, in the console's format.</summary>
     public JsonObject[] Experiment { get; init; } = [];
 
-    /// <summary>Whether the nodes run a user's application. Then <see cref="Experiment"/> has its news.</summary>
+    /// <summary>Whether the nodes run a user's application. Then <see cref="Experiment"/> has the lab's warnings.</summary>
     public bool IsApplication { get; init; }
 
     /// <summary>Whether the nodes run a user's program, from <c>--bin</c>.</summary>

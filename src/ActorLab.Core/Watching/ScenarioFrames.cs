@@ -101,7 +101,7 @@ internal sealed record VerdictFrame(
 }
 
 /// <param name="Rate">Commands a second.</param>
-/// <param name="Remark">Why some commands are not understood; null if all are.</param>
+/// <param name="Remark">Why some commands are not understood, or the totals of an application's requests.</param>
 internal sealed record LoadStatus(int Rate, string? Remark = null);
 
 internal sealed record LoggedOperation(long At, string Node, string Command, Outcome Outcome, string Answer, double Millis);

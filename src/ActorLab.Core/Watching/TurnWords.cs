@@ -105,15 +105,6 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
     private string Described(object value) => SafeText.Shorten(Guarded(() => form.Describe(value)) ?? RecordWords.Of(value), 2 * MaxValue);
 
     /// <summary>Forms are users' code: one that throws costs its words, not the step.</summary>
-    private static string? Guarded(Func<string?> words)
-    {
-        try
-        {
-            return words();
-        }
-        catch (Exception e)
-        {
-            return $"its LiveForm threw {e.GetType().Name}";
-        }
-    }
+    private static string? Guarded(Func<string?> words) =>
+        Illustration.Guarded(words, error => $"its LiveForm threw {error.GetType().Name}");
 }

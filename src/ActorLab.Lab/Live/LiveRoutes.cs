@@ -94,14 +94,29 @@ internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, Cancellation
         }
     }
 
-    private async Task Actor(HttpContext context)
+    private Task Actor(HttpContext context) => AnswerOneAtATime(context, _inspecting, async query =>
     {
-        await _inspecting.WaitAsync(context.RequestAborted).ConfigureAwait(false);
-        ActorDetails details;
+        var details = await live.Source.Inspect(query["scenario"], query["actor"].ToString(), context.RequestAborted).ConfigureAwait(false);
+        return Results.Text(FrameJson.Of(details), "application/json");
+    });
+
+    private Task Diagram(HttpContext context) => AnswerOneAtATime(context, _drawing, async query =>
+    {
+        var plan = board.PlanOf(query["scenario"].ToString());
+        var picture = long.TryParse(query["at"], out var at)
+            ? live.Pictures.UpTo(plan, at)
+            : await live.Source.Draw(plan, query["property"], context.RequestAborted).ConfigureAwait(false);
+        return Results.Bytes(DiagramData.Of(new Drawing(picture)), "application/json");
+    });
+
+    /// <summary>The gate is released before the answer is sent, so a slow reader holds up nobody.</summary>
+    private static async Task AnswerOneAtATime(HttpContext context, SemaphoreSlim gate, Func<IQueryCollection, Task<IResult>> answerTo)
+    {
+        await gate.WaitAsync(context.RequestAborted).ConfigureAwait(false);
+        IResult answer;
         try
         {
-            var query = context.Request.Query;
-            details = await live.Source.Inspect(query["scenario"], query["actor"].ToString(), context.RequestAborted).ConfigureAwait(false);
+            answer = await answerTo(context.Request.Query).ConfigureAwait(false);
         }
         catch (Exception e) when (e is BadInput or CommandFailed)
         {
@@ -110,36 +125,10 @@ internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, Cancellation
         }
         finally
         {
-            _inspecting.Release();
+            gate.Release();
         }
 
         context.Response.Headers.CacheControl = "no-store";
-        await Results.Text(FrameJson.Of(details), "application/json").ExecuteAsync(context).ConfigureAwait(false);
-    }
-
-    private async Task Diagram(HttpContext context)
-    {
-        await _drawing.WaitAsync(context.RequestAborted).ConfigureAwait(false);
-        byte[] data;
-        try
-        {
-            var plan = board.PlanOf(context.Request.Query["scenario"].ToString());
-            var picture = long.TryParse(context.Request.Query["at"], out var at)
-                ? live.Pictures.UpTo(plan, at)
-                : await live.Source.Draw(plan, context.Request.Query["property"], context.RequestAborted).ConfigureAwait(false);
-            data = DiagramData.Of(new Drawing(picture));
-        }
-        catch (Exception e) when (e is BadInput or CommandFailed)
-        {
-            await LabSecurity.RefuseWith(context, StatusCodes.Status404NotFound, e.Message).ConfigureAwait(false);
-            return;
-        }
-        finally
-        {
-            _drawing.Release();
-        }
-
-        context.Response.Headers.CacheControl = "no-store";
-        await Results.Bytes(data, "application/json").ExecuteAsync(context).ConfigureAwait(false);
+        await answer.ExecuteAsync(context).ConfigureAwait(false);
     }
 }

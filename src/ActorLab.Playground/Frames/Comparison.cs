@@ -49,7 +49,7 @@ internal static class Comparison
     private static string LifeOf(NodeId node, Scene scene) =>
         scene.Down.Contains(node) ? "down" : scene.Paused.Contains(node) ? "paused" : "up";
 
-    private static string CutsOf(Scene scene) => ListOf(scene.Cuts.Select(link => $"{link.From}>{link.To}"));
+    private static string CutsOf(Scene scene) => ListOf(scene.Cuts.Select(link => link.ToString()));
 
     private static string FlightsOf(Scene scene) =>
         ListOf(scene.Flights.Select(flight => $"{MessageNames.Of(flight.Message)} {flight.From.Node}>{flight.To.Node}"));

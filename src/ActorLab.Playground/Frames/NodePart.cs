@@ -1,3 +1,5 @@
+using ActorLab.Core.Figures;
+
 namespace ActorLab.Playground;
 
 /// <summary>What the page shows of one node: its actors and their rows. It is made again only when the node has changed.</summary>
@@ -104,17 +106,7 @@ internal sealed class NodePart(Subject subject, NodeId node)
     }
 
     /// <summary>A form that does not know a state, or asks for a node's settings, costs that part of the picture.</summary>
-    private static T? OrDefault<T>(Func<T> read)
-    {
-        try
-        {
-            return read();
-        }
-        catch (Exception error) when (error is not OutOfMemoryException)
-        {
-            return default;
-        }
-    }
+    private static T? OrDefault<T>(Func<T> read) => Illustration.Guarded<T?>(read, _ => default);
 
     private sealed class NoSettings : ISettings
     {

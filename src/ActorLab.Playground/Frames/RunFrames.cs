@@ -20,7 +20,7 @@ internal sealed class RunFrames(Run run)
         var scene = run.Now.Scene;
         return new Frame(
             scene.Time, [.. run.Subject.Nodes.Select(node => new NodeFrame(node.Name, LifeOf(node, scene)))],
-            scene.Cuts.IsEmpty ? [] : [.. scene.Cuts.Select(link => $"{link.From}>{link.To}")],
+            scene.Cuts.IsEmpty ? [] : [.. scene.Cuts.Select(link => link.ToString())],
             scene.Rules.IsEmpty ? [] : [.. scene.Rules.Select(rule => new RuleFrame(rule.Id, $"{rule}"))])
         {
             Scenarios = [_scenes.Now(drawsFigures)],

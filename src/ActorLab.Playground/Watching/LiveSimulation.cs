@@ -169,7 +169,7 @@ internal sealed class LiveSimulation
     {
         if (time < End)
         {
-            _nodes.RunUntil(() => false, TimeSpan.FromMicroseconds(time));
+            _nodes.RunUntil(TimeSpan.FromMicroseconds(time));
             return;
         }
 

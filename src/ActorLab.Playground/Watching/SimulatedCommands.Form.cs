@@ -170,7 +170,7 @@ internal sealed partial class SimulatedCommands
 
         var term = before?.Term ?? 0;
         nodes.Run.Operate(nodes.Find(leading.Role, node).Address, leading.Stand!());
-        reply.Await("the election", nodes.Run.Now + SimulatedOperation.UsualLimit, () => nodes.Leader?.Term > term, () => c.Say(Cell.Good(
+        reply.Await("the election", nodes.Run.Now + FormSyntax.UsualLimit, () => nodes.Leader?.Term > term, () => c.Say(Cell.Good(
             AnswerText.Won(node, term, nodes.Leader) ?? throw new CommandFailed($"{node} stood for election, and nobody won."))));
     }
 
@@ -193,7 +193,7 @@ internal sealed partial class SimulatedCommands
         if (Form.CrashMoments.Select(moment => moment.Recovery).FirstOrDefault(one => one is not null) is { } report)
         {
             var before = nodes.Reports([report.Role]);
-            reply.Await("the recovery", nodes.Run.Now + SimulatedOperation.UsualLimit, () => Outcome().IsFinal, () =>
+            reply.Await("the recovery", nodes.Run.Now + FormSyntax.UsualLimit, () => Outcome().IsFinal, () =>
             {
                 foreach (var line in Outcome().Lines)
                 {

@@ -88,7 +88,7 @@ internal sealed class SimulatedNodes
     })];
 
     /// <summary>Lets time pass, and resumes each waiting command at the step that it waits for.</summary>
-    public void RunUntil(Func<bool> condition, TimeSpan deadline)
+    public void RunUntil(TimeSpan deadline)
     {
         while (Run.RunUntil(ShouldStop, deadline - Run.Now) && CrashPoint?.Due() is { } crash)
         {
@@ -104,7 +104,7 @@ internal sealed class SimulatedNodes
             }
 
             Waiting.RemoveAll(reply => !reply.IsWaiting);
-            return CrashPoint?.Due() is not null || condition();
+            return CrashPoint?.Due() is not null;
         }
     }
 

@@ -12,8 +12,6 @@ internal sealed class SimulatedOperation(ClusterForm form, RoleSlot role, Operat
     private const int NotDone = 503;
     private const int Unknown = 504;
 
-    public static readonly TimeSpan UsualLimit = FormSyntax.UsualLimit;
-
     private readonly object _before = SimulatedNodes.StateOf(role);
     private readonly long _incarnation = role.Node.Incarnation;
     private OperationAnswer? _answer;
@@ -47,7 +45,7 @@ internal sealed class SimulatedOperation(ClusterForm form, RoleSlot role, Operat
         {
             var example = kind.Parameters.Where(parameter => !parameter.Optional || parameter.Example is not null)
                 .ToMap(parameter => parameter.Name, parameter => parameter.Example ?? $"{parameter.Range?.Least ?? 1}");
-            var trial = new OperationRequest(kind.Role, 1, kind.Build(example), kind.Limit ?? UsualLimit);
+            var trial = new OperationRequest(kind.Role, 1, kind.Build(example), kind.Limit ?? FormSyntax.UsualLimit);
             binding.WriteMessage(new ArrayBufferWriter<byte>(), MessageOf(form, binding, trial));
             return true;
         }

@@ -62,7 +62,7 @@ export class LabTime extends HTMLElement {
   #showStops({ name, hasLeaders, traits, time, parts }) {
     const kinds = this.#seen.get(name) ?? new Set(hasLeaders ? ["election", "decision"] : []);
     this.#seen.set(name, kinds);
-    for (const highlight of parts.flatMap(part => part.highlights ?? [])) kinds.add(highlight.kind);
+    for (const highlight of parts.flatMap(part => part.highlights)) kinds.add(highlight.kind);
     update(this.#stops, [name, ...kinds, time?.until], () => [
       make("option", { value: "", hidden: true }, time?.until ? `Stops at ${time.until}` : "Stop at the next…"),
       traits?.hasHighlights && optionsOf("highlight", kinds.size > 0 ? [...kinds] : ["highlight"]),

@@ -39,7 +39,7 @@ export class Traffic {
       for (const sample of messages.filter(({ isLie }) => isLie || Math.random() < share * own / messages.length)) {
         const { name, isLie, isLost, age, to, fromRole, toRole } = sample;
         const left = (calm.matches ? now - age % FLIGHT_MS : now + span - age) * 1000;
-        const message = { key: { from: `${node}/${fromRole}` }, to: `${to}/${toRole}`, name, text: "", isLie, lostTo: isLost ? "a fault" : "" };
+        const message = { key: { from: `${node}/${fromRole}` }, to: `${to}/${toRole}`, name, isLie, lostTo: isLost ? "a fault" : "" };
         this.#flights.push({ id: this.#count++, left, due: left + FLIGHT_MS * 1000, isSample: true, message });
       }
     }

@@ -1,15 +1,16 @@
 // All that the views know of a run: its frames, what can happen next, and its commands.
-// LabBackend is a running lab, EngineBackend the simulator or the checker, and Recording a list of frames.
+// LabBackend is a running lab, EngineBackend the simulator or the checker, AkkaBackend Akka.Cluster in the browser,
+// ShotBackend the pictures of a lesson, and Recording a list of frames.
 import { Listeners } from "../base/listeners.js";
 import { Commands } from "./commands.js";
 
 /**
  * @typedef {import("./frames.js").Frame} Frame
  * @typedef {import("./frames.js").ScenarioFrame} ScenarioFrame
- * @typedef {NonNullable<ScenarioFrame["time"]>} Time
- * @typedef {Time["flights"][number]} Flight
- * @typedef {Time["steps"][number]["turn"]} Turn
- * @typedef {import("./frames.js").PartFrame["rows"][number]} Row
+ * @typedef {import("./frames.js").TimeFrame} Time
+ * @typedef {import("./frames.js").FlightFrame} Flight
+ * @typedef {import("./frames.js").ToldTurn} Turn
+ * @typedef {import("./frames.js").RowFrame} Row
  * @typedef {{do: string} & Record<string, unknown>} Move Such as step, back, go `to` a moment, or take an offered `move`.
  *
  * The console's protocol:

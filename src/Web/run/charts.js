@@ -1,7 +1,7 @@
 // Throughput and latency over one, two or three minutes, whichever holds all operations. Faults are bands behind them.
 import { draw } from "../base/dom.js";
 
-/** @typedef {NonNullable<import("../run/backend.js").ScenarioFrame["periods"]>[number]} Period */
+/** @typedef {import("./frames.js").PeriodFrame} Period */
 
 const SECOND = 1e6;
 const MINUTE = 60 * SECOND;
@@ -19,7 +19,7 @@ function roundUp(value) {
 const perSecond = ({ from, to }, count) => count * SECOND / (to - from);
 
 /**
- * @param {import("../run/backend.js").Frame} frame
+ * @param {import("./backend.js").Frame} frame
  * @param {Period[]} periods
  * @param {number} width In pixels.
  */

@@ -2,7 +2,7 @@
 import { button, make, update } from "../base/dom.js";
 import { outcomeOf } from "./steps.js";
 
-/** @typedef {NonNullable<import("./frames.js").PlayFrame["offers"]>[number]} Offer */
+/** @typedef {import("./frames.js").OfferFrame} Offer */
 
 /** @type {Record<string, string>} */
 const FATES = { drop: "lose it", duplicate: "repeat it" };
