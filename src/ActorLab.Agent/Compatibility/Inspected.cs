@@ -28,9 +28,6 @@ internal static class Inspected
     // Gossip and joining.
     public static readonly AkkaMember Membership = Row(Clustering, "ClusterCoreDaemon", "_membershipState", "MembershipState");
     public static readonly AkkaMember ConfirmedExits = Row(Clustering, "ClusterCoreDaemon", "_exitingConfirmed", "ImmutableHashSet`1");
-    public static readonly AkkaMember CountsGossip = Row(Clustering, "ClusterCoreDaemon", "_statsEnabled", "Boolean");
-    public static readonly AkkaMember GossipCounts = Row(Clustering, "ClusterCoreDaemon", "_gossipStats", "GossipStats");
-    public static readonly AkkaMember ReceivedGossip = Row(Clustering, "GossipStats", "ReceivedGossipCount", "Int64");
     public static readonly AkkaMember Seeds = Row(Clustering, "ClusterCoreDaemon", "_seedNodes", "ImmutableList`1");
     public static readonly AkkaMember SeedProcess = Row(Clustering, "ClusterCoreDaemon", "_seedNodeProcess", "IActorRef");
     public static readonly AkkaMember FoundingDeadline = Row(Clustering, "FirstSeedNodeProcess", "_timeout", "Deadline");

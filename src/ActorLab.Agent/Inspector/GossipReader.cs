@@ -17,9 +17,6 @@ internal sealed class GossipReader(Akka.Cluster.Cluster cluster, Func<Akka.Actor
     private object? _confirmedExits;
     private GossipView _view = new([]);
 
-    public static long? ReceivedBy(object? daemon) =>
-        Inspected.CountsGossip.Peek(daemon) is true ? Inspected.ReceivedGossip.Peek(Inspected.GossipCounts.Peek(daemon)) as long? : null;
-
     public GossipView Read(object? daemon)
     {
         if (cluster.IsTerminated)

@@ -18,9 +18,6 @@ internal sealed record NodeSnapshot(string Node, long Uid, long At, SettingsView
     /// <summary>Null once it has joined.</summary>
     public JoinView? Joining { get; init; }
 
-    /// <summary>Akka counts only when <c>publish-stats-interval</c> is on, and never counts what it sends.</summary>
-    public long? GossipReceived { get; init; }
-
     public HeartbeatView[] Heartbeats { get; init; } = [];
 
     /// <summary>Null unless the downing provider is Akka's split-brain resolver.</summary>

@@ -68,7 +68,6 @@ internal sealed class SnapshotReader
             Gossip = gossip,
             HasEnded = _cluster.IsTerminated,
             Joining = gossip.Members.Length == 0 && !_cluster.IsTerminated ? _gossip.ReadJoining(daemon) : null,
-            GossipReceived = GossipReader.ReceivedBy(daemon),
             Heartbeats = _failures.ReadHeartbeats(),
             Resolver = _failures.ReadResolver(InstanceOf(Resolver)),
             Refused = _failures.ReadRefused(InstanceOf(EndpointManager)) is { } peers ? Views.Reuse(_last.Refused, peers) : _last.Refused,

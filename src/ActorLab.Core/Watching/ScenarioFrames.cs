@@ -25,9 +25,6 @@ internal sealed record ScenarioFrame(
     /// <summary>Null for an application, a program or a model without roles.</summary>
     public StageFrame? Stage { get; init; }
 
-    /// <summary>Of the actor that supervises its roles on each node of a lab.</summary>
-    public string? Path { get; init; }
-
     /// <summary>Null while its time runs by itself.</summary>
     public TimeFrame? Time { get; init; }
 }

@@ -67,7 +67,6 @@ internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveActors ac
             Traits = _traits.GetValue(plan, _ => TraitsOf(plan, scenario, form.Live)),
             Time = time.Of(plan)?.State.ToFrame(),
             Figures = soFar is null || scenario.Illustration.Figures is null ? null : scenario.Illustration.Draw(soFar),
-            Path = $"/user/{plan.Label}",
             Stage = Staging.Of(scenario, soFar),
         };
     }
