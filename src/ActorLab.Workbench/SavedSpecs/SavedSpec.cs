@@ -45,6 +45,7 @@ internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut)
                 <TargetFramework>net10.0</TargetFramework>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <Nullable>annotations</Nullable>
+                <ManagePackageVersionsCentrally>false</ManagePackageVersionsCentrally>
                 <!-- An assembly of this name sees the internal types of the lab's algorithms. -->
                 <AssemblyName>{Assembly}</AssemblyName>
                 <!-- A program of your own brings a second entry point. -->
