@@ -1,6 +1,5 @@
 using ActorLab.Specs.Applications;
 using ActorLab.Specs.Live;
-using ActorLab.Specs.Processes;
 
 namespace ActorLab.Specs.Seeded;
 
