@@ -9,8 +9,7 @@
  * @typedef {{id: string, text: string}} RuleFrame
  * @typedef {{name: string, parameters: Record<string, number>, summary: string, legend: string, hasLeaders: boolean, parts: PartFrame[],
  *   verdicts?: VerdictFrame[], suggestedRate?: number, load?: LoadStatus, operations: LoggedOperation[], periods: PeriodFrame[],
- *   traits?: ScenarioTraits, figures?: import("../figure/pen.js").Figure[], stage?: StageFrame, path?: string,
- *   time?: TimeFrame}} ScenarioFrame
+ *   traits?: ScenarioTraits, figures?: import("../figure/pen.js").Figure[], stage?: StageFrame, time?: TimeFrame}} ScenarioFrame
  * @typedef {{at: number, kind: string, text: string, scenario?: string}} EventFrame
  * @typedef {{from: number, to?: number, text: string}} FaultBand
  * @typedef {{at: number, length: number, name: string, branch: number, branches: string[], saved: import("../play/types.js").Saved,
@@ -83,9 +82,9 @@
  * @typedef {{key: string, line: number, kind: "overridden" | "unknown" | "foreign", reason: string}} IgnoredSetting
  * @typedef {{answered: number, lost: number, outageSeconds: number, summary?: string}} RequestTotals
  * @typedef {{node: string, uid: number, at: number, settings: SettingsView, gossip: GossipView, hasEnded: boolean, joining?: JoinView,
- *   gossipReceived?: number, heartbeats: HeartbeatView[], resolver?: ResolverView, refused: RefusedPeer[], singletons: ManagerView[],
- *   proxies: ProxyView[], regions: RegionView[], coordinators: CoordinatorView[], mailboxes: MailboxView[], restarts: number,
- *   deadLetters: number, news?: NodeNews}} NodeSnapshot
+ *   heartbeats: HeartbeatView[], resolver?: ResolverView, refused: RefusedPeer[], singletons: ManagerView[], proxies: ProxyView[],
+ *   regions: RegionView[], coordinators: CoordinatorView[], mailboxes: MailboxView[], restarts: number, deadLetters: number,
+ *   news?: NodeNews}} NodeSnapshot
  * @typedef {{downing: string, heartbeatMillis: number, threshold: number, removalMarginMillis: number,
  *   minimums: MemberMinimum[]}} SettingsView
  * @typedef {{members: GossipMember[], leader?: string, oldest?: string, version?: string, hasConverged?: boolean, seenBy: string[],
