@@ -111,21 +111,26 @@ public sealed class SavedSpecTests
     private static Page Do(Page page, params string[] lines) =>
         lines.Aggregate(page, (before, line) => before.Type(line).Until(now => now.Play.List("waiting").Count == 0));
 
-    /// <summary>Returns the spec, and writes its project to a folder in <c>ACTORLAB_SAVED_SPECS</c> if that is set.</summary>
+    /// <summary>Returns the spec, and keeps its project.</summary>
     private static string Keep(Page page, string folder, params (string Name, JsonNode? Value)[] code)
     {
         var saved = page.Ask("spec", code);
         Assert.True(saved["error"] is null, $"{saved["error"]}");
+        KeepProject(folder, saved.Object("project").ToDictionary(file => file.Key, file => $"{file.Value}"));
+        return saved.Text("text");
+    }
+
+    /// <summary>Writes a project to a folder in <c>ACTORLAB_SAVED_SPECS</c> if that is set.</summary>
+    internal static void KeepProject(string folder, Dictionary<string, string> files)
+    {
         if (Environment.GetEnvironmentVariable("ACTORLAB_SAVED_SPECS") is { } root)
         {
-            foreach (var (name, text) in saved.Object("project"))
+            foreach (var (name, text) in files)
             {
                 var path = Path.Combine(root, folder, name);
                 Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-                File.WriteAllText(path, $"{text}");
+                File.WriteAllText(path, text);
             }
         }
-
-        return saved.Text("text");
     }
 }

@@ -31,7 +31,10 @@ internal static class ClusterSpec
         }
 
         var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => verdict.Name);
-        var played = new PlayedBank(run.Setup.Nodes, [.. request.List("requests").Texts("A request")], steps, [.. broken]);
+        var played = new PlayedBank(run.Setup.Nodes, [.. request.List("requests").Texts("A request")], steps, [.. broken])
+        {
+            AnswersFrom = run.Setup.AnswersFrom * 1_000_000L,
+        };
         return RunSpec.ToJson(WithSettings(played, run.Settings).ToSpec(), RunSpec.FilesIn(request));
     }
 

@@ -1,3 +1,4 @@
+using ActorLab.Cluster.Inspection;
 using ActorLab.Core;
 using Akka.Actor;
 using Akka.TestKit;
@@ -115,6 +116,19 @@ public abstract class MultiNodeLabSpec(SpecOptions options, ITestOutputHelper ou
     /// </summary>
     /// <exception cref="SpecFailure">A property is broken or unknown, or the evidence did not come within 15 seconds.</exception>
     protected Task AssertPropertiesAsync(params string[] names) => Current.Roles.AssertProperties(names);
+
+    /// <summary>Asserts that no sharded entity or singleton is alive on two running nodes. A hand-over gets 15 seconds to end.</summary>
+    /// <exception cref="SpecFailure">One stays alive on several nodes.</exception>
+    protected Task AssertOneInstanceAsync() => AwaitAssertAsync(() =>
+    {
+        var homes = from node in Current.Spec.Nodes
+                    from name in ActorTree.All((ExtendedActorSystem)node.System).Select(ActorTree.UniqueName).OfType<string>().Distinct()
+                    group node.Name by name;
+        if (homes.FirstOrDefault(nodes => nodes.Count() > 1) is { } twice)
+        {
+            throw new SpecFailure($"One Instance is broken. The {twice.Key} is alive on {string.Join(" and ", twice)}.");
+        }
+    });
 
     /// <summary>Code for no node, or for a misspelt one, would pass without running.</summary>
     private bool IsOneOf(Set<NodeId> nodes) => nodes.IsEmpty || !nodes.IsSubsetOf(Nodes)

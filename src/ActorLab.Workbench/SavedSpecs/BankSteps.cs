@@ -13,6 +13,9 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
 
     private const string CheckAll = "await Task.WhenAll(_possible.Keys.Select(key => Check(key, mustAnswer: true)));";
 
+    /// <summary>With a slower journal, correct code may not answer a queue of customers before they give up.</summary>
+    private static readonly TimeSpan BearableDelay = TimeSpan.FromMilliseconds(250);
+
     private readonly Set<NodeId> _nodes = NodeId.Range(run.Nodes);
     private readonly Literals _literals = new(script.Name);
     private readonly List<FaultAction> _faults = [];
@@ -46,18 +49,59 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
                     script.Once("TestConductor.HealJournals();");
                     _hasJournalFaults = false;
                     break;
+                case PlayedStep.LeftOut { At: 0 } setting:
+                    script.LeaveOutOfSetup(setting.What);
+                    break;
                 case PlayedStep.LeftOut leftOut:
                     script.LeaveOut(leftOut.What);
                     break;
             }
         }
 
+        AwaitDowning();
         Serve();
         script.Once("await TestConductor.RecoverAsync();");
+        script.EndBlock();
         script.OnAll(
             "Assert.True(_possible.Values.Any(totals => !totals.Contains(0)), \"No write was acknowledged, so there is no evidence.\");",
-            CheckAll);
-        script.LeaveOut("the checks that each entity runs only once and that every request is answered");
+            CheckAll,
+            script.NextBarrier());
+        script.Once("await AssertOneInstanceAsync();");
+        if (run.Broken.Contains(BankProperties.Answers))
+        {
+            script.Once("await ServeQueue();");
+        }
+
+        script.FailFor(run.Broken.Where(property => !CanCheck(property)));
+    }
+
+    /// <summary>A split needs all settings and steps of the run. A second instance that ends with its node is too brief to see.</summary>
+    private bool CanCheck(string property) => property switch
+    {
+        BankProperties.Writes or BankProperties.Answers => true,
+        BankProperties.WholeCluster => script.LeftOut.Count == 0,
+        BankProperties.OneInstance => script.LeftOut.Count == 0 && !_faults.OfType<FaultAction.Stop>().Any(),
+        _ => false,
+    };
+
+    /// <summary>If the run had a split brain, a partition lasts until the sides have given each other up.</summary>
+    private void AwaitDowning()
+    {
+        if (script.Cuts.IsEmpty || !run.Broken.Any(property => property is BankProperties.OneInstance or BankProperties.WholeCluster))
+        {
+            return;
+        }
+
+        var largestSide = _nodes.Max(node => script.SideOf(node).Except(script.Down).Count);
+        script.EndBlock();
+        script.OnAll(
+            "await AwaitAssertAsync(() => Assert.True(",
+            "    !TestConductor.IsUp(Myself) || Cluster.DowningProvider is Akka.Cluster.NoDowning",
+            $"        || Cluster.State.Members.Count <= {largestSide},",
+            "    \"No side of the partition was downed.\"), Limit);",
+            "await ServeCustomers();",
+            script.NextBarrier());
+        script.Once("await AssertOneInstanceAsync();");
     }
 
     private void Serve()
@@ -66,6 +110,12 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
         {
             script.EndBlock();
             script.OnAll("await ServeCustomers();", script.NextBarrier());
+            if (_unservedSince >= run.AnswersFrom
+                && _faults.TrueForAll(fault => fault is FaultAction.Journal { Fails: false } slow && slow.Delay <= BearableDelay))
+            {
+                script.Once("await ServeQueue();");
+            }
+
             _unservedSince = null;
         }
     }
@@ -94,6 +144,11 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
 
     private void Strike(long at, FaultAction fault)
     {
+        if (fault is FaultAction.Cut or FaultAction.Heal)
+        {
+            AwaitDowning();
+        }
+
         // In a whole cluster, the node that had a write in the played run gets one here too.
         var isAtWrite = fault is FaultAction.Crash(var crashed) && _faults is [FaultAction.CrashAtWrite armed] && armed.Node == crashed;
         if (at - _unservedSince > Together || isAtWrite)

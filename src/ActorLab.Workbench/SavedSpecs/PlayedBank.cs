@@ -16,7 +16,7 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
     /// <summary>The part of every such spec that checks the answers.</summary>
     private const string Ledger = """
             /// <summary>A write without an answer may or may not have taken effect, so both totals stay possible.</summary>
-            private async Task Add(string key, long amount, Func<Branch, Task<long>> write)
+            private async Task<bool> Add(string key, long amount, Func<Branch, Task<long>> write)
             {
                 var isAcknowledged = await Try(write) is not null;
                 lock (_possible)
@@ -25,6 +25,8 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
                     var after = before.Select(total => total + amount);
                     _possible[key] = [.. isAcknowledged ? after : before.Union(after)];
                 }
+
+                return isAcknowledged;
             }
 
             private async Task Check(string key, bool mustAnswer)
@@ -60,6 +62,9 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
             }
         """;
 
+    /// <summary>From when, in microseconds, the run required an answer to every request; null if it never did.</summary>
+    public long? AnswersFrom { get; init; }
+
     public bool HasAccounts => Requests.Contains("Deposit") && Requests.Contains("BalanceOf");
 
     public bool HasTickets => Requests.Contains("TakeTickets") && Requests.Contains("LastTicket");
@@ -74,6 +79,7 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
 
         var script = new SpecScript(NodeId.Range(Nodes));
         new BankSteps(this, script).Write();
+        var steps = script.ToText();
         var settings = (Hocon ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => $"\n            {Literals.Quote(line)},");
         var config = Hocon is null ? ""
@@ -95,17 +101,29 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
                 };
 
                 [Fact]
-                public Task No_acknowledged_write_is_lost() => RunOnAllNodesAsync(async () =>
+                public Task The_properties_hold() => RunOnAllNodesAsync(async () =>
                 {
-            {{script.ToText()}}
+            {{steps}}
                 });
 
-            {{Customers()}}
+            {{Customers()}}{{(steps.Contains("ServeQueue()", StringComparison.Ordinal) ? Queue() : "")}}
 
             {{Ledger}}
             }
             """);
     }
+
+    private string Queue() => $$"""
+
+
+            /// <summary>Customers queue at one actor, and no fault excuses a missing answer.</summary>
+            private async Task ServeQueue()
+            {
+                var requests = Enumerable.Range(0, 5).Select(_ => {{(HasAccounts ? "Deposit(\"account-0\", 1)" : "TakeTickets(1)")}});
+                var unanswered = (await Task.WhenAll(requests)).Count(isAnswered => !isAnswered);
+                Assert.True(unanswered == 0, $"{{BankProperties.Answers}} is broken. {unanswered} of 5 got no answer.");
+            }
+        """;
 
     private string Customers()
     {
@@ -114,14 +132,14 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
         if (HasAccounts)
         {
             writes.Add(""".. Enumerable.Range(0, 30).Select(number => Deposit($"account-{number}", amount))""");
-            methods.Add(
-                "private Task Deposit(string account, long amount) => Add(account, amount, branch => branch.Deposit(account, amount));");
+            methods.Add("private Task<bool> Deposit(string account, long amount) => "
+                + "Add(account, amount, branch => branch.Deposit(account, amount));");
         }
 
         if (HasTickets)
         {
             writes.Add("TakeTickets(amount)");
-            methods.Add("""private Task TakeTickets(long count) => Add("tickets", count, branch => branch.TakeTickets(count));""");
+            methods.Add("""private Task<bool> TakeTickets(long count) => Add("tickets", count, branch => branch.TakeTickets(count));""");
         }
 
         var read = (HasAccounts, HasTickets) switch

@@ -67,6 +67,20 @@ internal sealed class SpecScript(Set<NodeId> nodes)
         }
     }
 
+    /// <summary>Names something that has no place among the steps, such as a setting.</summary>
+    public void LeaveOutOfSetup(string what) => _leftOut.Add(Literals.Printable(what));
+
+    /// <summary>Ends with a failure for each broken property that the spec cannot check, because a pass would look like a fix.</summary>
+    public void FailFor(IEnumerable<string> properties)
+    {
+        foreach (var property in properties.ToList())
+        {
+            LeaveOutOfSetup($"a check of {property}, so the spec fails until you write one");
+            var advice = $"The saved run broke {property}, which this spec cannot check. Put your own assertion here.";
+            OnAll($"Assert.Fail({Literals.Quote(advice)});");
+        }
+    }
+
     /// <summary>Adds a fault of a node or of the network, or names it as left out.</summary>
     public void Strike(FaultAction fault)
     {

@@ -1,0 +1,72 @@
+using System.Text.RegularExpressions;
+using ActorLab.Applications;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Tests.Architecture;
+
+namespace ActorLab.Tests.Playground;
+
+/// <summary>A spec of the bank asserts what its run broke. <c>.ci/saved-specs</c> runs the specs that these tests keep.</summary>
+public sealed class SavedBankSpecTests
+{
+    private const long Second = 1_000_000;
+
+    private static readonly Set<NodeId> Nodes = NodeId.Range(3);
+
+    [Fact]
+    public void Requests_must_be_answered_while_the_journal_is_a_little_slow()
+    {
+        var spec = (Played(BankProperties.Answers, Slow(200)) with { AnswersFrom = 9 * Second }).ToSpec();
+        Assert.Matches("(?s)DelayJournal.*ServeQueue.*HealJournals", spec.Text);
+        Assert.Empty(spec.LeftOut);
+        Keep(spec, "unanswered", "sharded-entity", "unanswered-request");
+    }
+
+    [Theory]
+    [InlineData(700, 9)]
+    [InlineData(200, 30)]
+    public void No_answer_is_required_that_correct_code_may_not_give(int millis, int fromSecond) => Assert.DoesNotMatch(
+        "ServeQueue", (Played(BankProperties.Writes, Slow(millis)) with { AnswersFrom = fromSecond * Second }).ToSpec().Text);
+
+    [Fact]
+    public void The_partition_of_a_split_brain_lasts_until_a_side_is_downed()
+    {
+        const string AutoDown = "akka.cluster { downing-provider-class = \"\", auto-down-unreachable-after = 2s }";
+        var cut = new FaultAction.Cut(Partition.Split(Nodes, [[Nodes[0]], Nodes.Remove(Nodes[0])]));
+        var spec = (Played(BankProperties.OneInstance, new PlayedStep.Fault(Second, cut)) with { Hocon = AutoDown }).ToSpec();
+        Assert.Matches("(?s)IsolateAsync.*Members.Count <= 2.*AssertOneInstanceAsync.*RecoverAsync.*AssertOneInstanceAsync", spec.Text);
+        Assert.Empty(spec.LeftOut);
+        Keep(spec, "split", "sharded-entity");
+    }
+
+    [Theory]
+    [InlineData(BankProperties.OneInstance)]
+    [InlineData(BankProperties.WholeCluster)]
+    public void A_spec_that_cannot_check_what_was_broken_fails(string property)
+    {
+        var spec = Played(property, new PlayedStep.LeftOut(0, "a setting")).ToSpec().Text;
+        Assert.Contains($"Assert.Fail(\"The saved run broke {property},", spec, StringComparison.Ordinal);
+        Assert.Equal(1, Regex.Count(spec, "Left out: a setting"));
+    }
+
+    [Fact]
+    public void The_properties_have_the_names_of_their_verdicts() => Assert.Equal(
+        (KeptWrites.Name, SingleInstanceJudge.Name, AppJudges.WholeCluster),
+        (BankProperties.Writes, BankProperties.OneInstance, BankProperties.WholeCluster));
+
+    private static PlayedBank Played(string broken, params List<PlayedStep> steps) => new(3, ["Deposit", "BalanceOf"], steps, [broken]);
+
+    private static List<PlayedStep> Slow(int millis) =>
+    [
+        .. Nodes.Select(node => new PlayedStep.Fault(10 * Second, new FaultAction.Journal(node, TimeSpan.FromMilliseconds(millis)))),
+        new PlayedStep.JournalsHeal(13 * Second),
+    ];
+
+    /// <summary>The files of a later example replace those of an earlier one.</summary>
+    private static void Keep(SavedSpec spec, string folder, params string[] examples)
+    {
+        var paths = examples.SelectMany(name => Directory.GetFiles(Path.Combine(Repository.Root, "docs", "examples", "Actors", name)));
+        var sources = paths.GroupBy(path => Path.GetFileName(path)).ToDictionary(same => same.Key, same => File.ReadAllText(same.Last()));
+        SavedSpecTests.KeepProject(folder, spec.ToProject(sources));
+    }
+}
