@@ -50,6 +50,15 @@ public sealed class SavedBankSpecTests
     }
 
     [Fact]
+    public void A_leave_that_has_not_ended_is_named()
+    {
+        var leave = new PlayedStep.Leaving(Second);
+        var end = new PlayedStep.Fault(2 * Second, new FaultAction.Stop(Nodes[0]));
+        Assert.Matches("cluster leave", Assert.Single(Played(BankProperties.Writes, leave).ToSpec().LeftOut));
+        Assert.Empty(Played(BankProperties.Writes, leave, end).ToSpec().LeftOut);
+    }
+
+    [Fact]
     public void The_properties_have_the_names_of_their_verdicts() => Assert.Equal(
         (KeptWrites.Name, SingleInstanceJudge.Name, AppJudges.WholeCluster),
         (BankProperties.Writes, BankProperties.OneInstance, BankProperties.WholeCluster));

@@ -1,5 +1,8 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using ActorLab.Algorithms.Raft;
+using ActorLab.Core;
+using ActorLab.Lab;
 using ActorLab.Playground;
 
 namespace ActorLab.Tests.Playground;
@@ -34,6 +37,17 @@ public sealed class SavedSpecTests
         var spec = page.Ask("spec").Text("text");
         Assert.Equal(2, Regex.Count(spec, "// Left out: the pause of n2"));
         Assert.Equal(2, Regex.Count(spec, "// Left out: clocks skew"));
+    }
+
+    [Fact]
+    public void The_spec_of_a_run_that_broke_liveness_does_not_pass_in_silence()
+    {
+        var raft = RaftAlgorithm.Value;
+        var scenario = raft.Families[0].With(default(Map<string, int>));
+        var name = RaftLiveness.All[0].Name;
+        var verdicts = default(Map<string, RunVerdict>).Set(name, RunVerdict.Broken);
+        var spec = new PlayedRoles(raft, SpecSubject.Of(raft, "check:raft", default), scenario, [], verdicts).ToSpec();
+        Assert.Contains($"Assert.Fail(\"The saved run broke {name},", spec.Text, StringComparison.Ordinal);
     }
 
     [Fact]

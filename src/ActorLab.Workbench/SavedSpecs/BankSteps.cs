@@ -49,6 +49,10 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
                     script.Once("TestConductor.HealJournals();");
                     _hasJournalFaults = false;
                     break;
+                case PlayedStep.Leaving
+                    when !run.Steps.Exists(later => later.At >= step.At && later is PlayedStep.Fault { Action: FaultAction.Stop }):
+                    script.LeaveOut("cluster leave: the node had not left yet");
+                    break;
                 case PlayedStep.LeftOut { At: 0 } setting:
                     script.LeaveOutOfSetup(setting.What);
                     break;

@@ -30,6 +30,11 @@ internal sealed record PlayedRoles(
 
     public IEnumerable<string> Broken => Verdicts.Keys.Where(name => Verdicts[name] == RunVerdict.Broken);
 
+    /// <summary>The scenario's own, and those that its family promises for the end of a simulated run.</summary>
+    public Seq<Property> Properties => !Subject.Nodes.IsEmpty && Subject.Form.Test.Family is { } family
+        ? Scenario.Properties.AddRange(family.Promises(new ScenarioArguments(family.Name, family.Parameters, Subject.Parameters)))
+        : Scenario.Properties;
+
     /// <summary>Of these properties, those that a finite run on real nodes can decide.</summary>
     public List<string> Checkable(IEnumerable<string> names) => [.. names.Where(name => name == Subject.Judge?.Property.Name
         || Scenario.Properties.Any(property => property.Name == name && property is Property.Always or Property.OfHistory))];

@@ -49,6 +49,7 @@ internal abstract record PlayedStep(long At)
         ("bank", "deposit") => new Request(at, c.NodeOrNull("node"), command, c.Text("account"), c.Integer("amount")),
         ("bank", "balance") => new Request(at, c.NodeOrNull("node"), command, c.Text("account")),
         ("bank", "ticket" or "visit" or "visits" or "display") => new Request(at, c.NodeOrNull("node"), command),
+        ("cluster", "leave") => new Leaving(at),
         ("bank", "stall") => new LeftOut(at, "bank stall, which lasts for a time"),
         ("bank", "restart") when c.Flag("fresh") => new LeftOut(at, "the erasing of the journal by bank restart --fresh"),
         _ => OfCommand(at, palette, command),
@@ -57,6 +58,9 @@ internal abstract record PlayedStep(long At)
     internal sealed record Fault(long At, FaultAction Action) : PlayedStep(At);
 
     internal sealed record JournalsHeal(long At) : PlayedStep(At);
+
+    /// <summary>A node is told to leave. If it gets to its end, that is a <see cref="Fault"/>.</summary>
+    internal sealed record Leaving(long At) : PlayedStep(At);
 
     /// <summary>A role gets a message from outside. Its number is 0 if it cannot be answered.</summary>
     internal sealed record Invoked(long At, Address Role, long Number, object Command, bool IsTyped) : PlayedStep(At);

@@ -58,7 +58,7 @@ internal sealed class RoleSteps(PlayedRoles run, SpecScript script, Literals lit
 
         script.Strike(new FaultAction.Heal()); // Correct code may need a whole network for the evidence that wrong code gave without.
         script.OnAll(Assertion(asserted));
-        script.FailFor(run.Broken.Intersect(run.Scenario.Properties.Select(property => property.Name)).Except(asserted));
+        script.FailFor(run.Broken.Intersect(run.Properties.Select(property => property.Name)).Except(asserted));
     }
 
     /// <summary>
