@@ -9,6 +9,9 @@ internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, FaultDiary
 {
     private const string Sources = "bank/";
 
+    /// <summary>The exit code of a node that has left or was downed.</summary>
+    private const int EndedByCluster = 255;
+
     protected override PlayedStep? StepOf(long at, string palette, string command, CommandContext c) =>
         PlayedStep.OfBankCommand(at, palette, command, c);
 
@@ -20,7 +23,8 @@ internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, FaultDiary
         }
 
         var edits = plans.Edits;
-        var stops = diary.Lives().Where(line => line.Kind == "stop").Select(line => line.At).ToHashSet();
+        var stops = diary.Lives().Where(line => line.Kind == "stop" || line.Text == NodeProcess.EndOf(EndedByCluster))
+            .Select(line => line.At).ToHashSet();
         IEnumerable<PlayedStep> steps =
         [
             new PlayedStep.LeftOut(0, "the lab's HOCON: the spec has shorter times, which SpecOptions.Config overrides"),
