@@ -34,7 +34,7 @@ with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as profile:
         page = ask("Target.attachToTarget", targetId=tab, flatten=True)["sessionId"]
         ask("Emulation.setDeviceMetricsOverride", page, width=width, height=height, deviceScaleFactor=1, mobile=False)
         ask("Page.navigate", page, url=url)
-        time.sleep(5)
+        time.sleep(12)
         with open(file, "wb") as picture:
             picture.write(base64.b64decode(ask("Page.captureScreenshot", page)["data"]))
     finally:
