@@ -54,9 +54,14 @@ run.frames.add(frame => {
 });
 listenToKeys();
 
-if (calm.matches) {
-  run.showRow(Math.max(0, rows.findIndex(row => row.isMishap || row.isMarked)));
-} else {
-  run.tryTo({ do: "go", to: 0 });
-  run.playback.play();
-}
+// Until its frame is in view, the page may have no size, and nobody would see it play.
+new IntersectionObserver((changes, observer) => {
+  if (!changes.some(change => change.intersectionRect.height > 0)) return;
+  observer.disconnect();
+  if (calm.matches) {
+    run.showRow(rows.findIndex(row => row.isMishap || row.isMarked));
+  } else {
+    run.tryTo({ do: "go", to: 0 });
+    run.playback.play();
+  }
+}, { threshold: [0, 0.05, 0.5, 1] }).observe(document.body);
