@@ -26,7 +26,7 @@ report() {
   fails lab simulate --app "$docs/examples/shop.cs" --env MISTAKE=ReplyBeforePersist --faults crash.write=5s --time 10s --runs 20
   local page
   page=$(echo "$work"/lab-tests/*/*/short/report.html)
-  shoot report 1280,1060 "file://$page"
+  shoot report 1280,950 "file://$page"
   python3 -c "import html, re, sys; print(html.unescape(re.search(\"(?s)<iframe title=.Space-time.*?srcdoc='(.*?)'\", sys.stdin.read())[1]))" < "$page" > actors.html
   shoot actors 1280,760 "file://$work/actors.html"
 }
