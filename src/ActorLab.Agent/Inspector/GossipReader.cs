@@ -126,7 +126,7 @@ internal sealed class GossipReader(Akka.Cluster.Cluster cluster, Func<Akka.Actor
 
             if (status != "Reachable")
             {
-                suspicions.Add(new Suspicion(nameOf(observer.Address), nameOf(subject.Address), status == "Terminated"));
+                suspicions.Add(new Suspicion(nameOf(observer.Address), nameOf(subject.Address)));
             }
         }
 

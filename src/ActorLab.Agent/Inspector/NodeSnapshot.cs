@@ -81,8 +81,8 @@ internal sealed record GossipView(GossipMember[] Members)
 internal sealed record GossipMember(
     string Node, string Address, long Uid, string Status, bool IsReachable, string[] Roles, string Version, int? UpNumber = null);
 
-/// <summary>One member finds another unreachable. After a quarantine, it never takes that back.</summary>
-internal sealed record Suspicion(string Observer, string Subject, bool IsQuarantined);
+/// <summary>One member finds another unreachable.</summary>
+internal sealed record Suspicion(string Observer, string Subject);
 
 /// <summary>A member that prevents convergence: it is unreachable, or else not known to have seen the newest gossip.</summary>
 internal sealed record Blocker(string Node, bool IsUnreachable);

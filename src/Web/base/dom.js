@@ -61,3 +61,5 @@ export function download(name, content) {
 }
 
 export const calm = matchMedia("(prefers-reduced-motion: reduce)");
+
+export const isWide = matchMedia("(min-width: 1200px)");

@@ -9,6 +9,9 @@ export const clock = micros => new Date(micros / 1000).toTimeString().slice(0, 8
 /** @param {number} micros */
 export const millis = micros => micros < 1e7 ? `${(Math.max(0, micros) / 1000).toFixed(1)} ms` : `${(micros / 1e6).toFixed(3)} s`;
 
+/** @param {number} micros */
+export const seconds = micros => `${(micros / 1e6).toFixed(1)} s`;
+
 /** @param {number} value */
 export const number = value => value.toLocaleString("en", { maximumFractionDigits: value < 10 ? 1 : 0 });
 

@@ -1,4 +1,5 @@
 // The back end of Akka.Cluster in the browser. Its engine has a runtime of its own, and speaks the protocol of the algorithms' engine.
+import { seconds } from "../base/words.js";
 import { EngineBackend } from "./engine-backend.js";
 import { loadJson } from "./site.js";
 
@@ -75,6 +76,6 @@ export class AkkaBackend extends EngineBackend {
 
   /** @param {number} at */
   nameOf(at) {
-    return at ? `${(at / 1e6).toFixed(1)} s` : "";
+    return at ? seconds(at) : "";
   }
 }

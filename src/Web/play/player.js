@@ -1,5 +1,5 @@
 // <run-player> is one run in the browser, with its engine, its checker and its code. A page can have several.
-import { button, make, onEvent, put, say } from "../base/dom.js";
+import { button, isWide, make, onEvent, put, say } from "../base/dom.js";
 import { promptOf } from "../run/console.js";
 import { helpButton, PageNotice } from "../run/page.js";
 import { RunTransport } from "../run/transport.js";
@@ -31,7 +31,6 @@ const HELP = [
   "Be the network: you choose each step, among all that the model checker would try. Settings allows more faults.",
   "In both, drag the slider back and do something else. That begins a branch, and the old one stays.",
 ];
-const isWide = matchMedia("(min-width: 1200px)");
 
 /** @param {string} name Of a scenario or model. */
 function folderOf(name) {

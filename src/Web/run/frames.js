@@ -104,7 +104,7 @@
  * @typedef {{count: number, role?: string}} MemberMinimum
  * @typedef {{node: string, address: string, uid: number, status: string, isReachable: boolean, roles: string[], version: string,
  *   upNumber?: number}} GossipMember
- * @typedef {{observer: string, subject: string, isQuarantined: boolean}} Suspicion
+ * @typedef {{observer: string, subject: string}} Suspicion
  * @typedef {{node: string, isUnreachable: boolean}} Blocker
  * @typedef {{id: string, entities: number, names: string[]}} ShardView
  * @typedef {{node: string, shards: number, hasEnded: boolean}} Allocation

@@ -1,5 +1,6 @@
 // The view of a run as a lesson uses it: the stage, one sentence under it, and a slider over the pictures of the step.
 import { button, make, put, say, update } from "../base/dom.js";
+import { seconds } from "../base/words.js";
 import { ShotBackend } from "./shots.js";
 import { figureIn } from "./spotlight.js";
 import { outcomeOf } from "./steps.js";
@@ -13,7 +14,7 @@ function captionOf({ note, frame: { akka, scenarios } }) {
   const turn = scenarios[0]?.time?.steps.at(-1)?.turn;
   const event = akka?.events[0];
   if (note !== undefined) return make("b", {}, note);
-  if (event) return [make("span", { class: "dim" }, `At ${(event.at / 1e6).toFixed(1)} s: `), event.text];
+  if (event) return [make("span", { class: "dim" }, `At ${seconds(event.at)}: `), event.text];
   return turn && [turn.what, outcomeOf(turn)];
 }
 

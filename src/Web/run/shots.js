@@ -1,5 +1,6 @@
 // The back end of a lesson's stage. It plays the pictures of one step, and lets the messages travel between them.
 import { calm } from "../base/dom.js";
+import { seconds } from "../base/words.js";
 import { WAITING } from "../stage/messages.js";
 import { Backend } from "./backend.js";
 
@@ -57,7 +58,7 @@ export class ShotBackend extends Backend {
 
   /** @param {number} at */
   nameOf(at) {
-    return this.frame?.akka ? `${(at / 1e6).toFixed(1)} s` : super.nameOf(at);
+    return this.frame?.akka ? seconds(at) : super.nameOf(at);
   }
 
   inspect() {

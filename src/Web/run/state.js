@@ -1,12 +1,10 @@
 // <run-state> is the panel with an algorithm's figures and its rows of state.
-import { button, make, say, update } from "../base/dom.js";
+import { button, isWide, make, say, update } from "../base/dom.js";
 import { FigureTabs } from "../figure/figure.js";
 import { treeOf } from "./row-tree.js";
 import { groupOf, sequenceOf } from "./rows.js";
 
 /** @typedef {{node: string, life: string, rows: import("./backend.js").Row[]}} Part */
-
-const isWide = matchMedia("(min-width: 1200px)");
 
 export class RunState extends HTMLElement {
   opener = button("Figure", () => this.want(Boolean(this.hidden)));
