@@ -1,10 +1,14 @@
 using Akka.Actor;
 using Akka.Persistence;
+using Akka.Persistence.Journal;
 using Akka.Serialization;
 
 namespace ActorLab.BrowserCluster;
 
-/// <summary>What all nodes store. It outlives them, and no partition cuts a node off from it.</summary>
+/// <summary>
+/// What all nodes store, in a browser or in a multi-node spec. It outlives them, and no partition cuts a node off from it.
+/// The methods for events are thread-safe, because the nodes of a spec have threads.
+/// </summary>
 internal sealed class SharedDatabase
 {
     public static readonly TimeSpan Latency = TimeSpan.FromMilliseconds(2);
@@ -17,13 +21,48 @@ internal sealed class SharedDatabase
 
     public StoredActor Of(string persistenceId)
     {
-        if (!_actors.TryGetValue(persistenceId, out var actor))
+        lock (_actors)
         {
-            actor = new StoredActor();
-            _actors[persistenceId] = actor;
+            return _actors.TryGetValue(persistenceId, out var actor) ? actor : _actors[persistenceId] = new StoredActor();
         }
+    }
 
-        return actor;
+    public List<IPersistentRepresentation> ReadEvents(ActorSystem system, string persistenceId, long from, long to, long max)
+    {
+        lock (_actors)
+        {
+            var wanted = Of(persistenceId).Events.Where(row => row.Number >= from && row.Number <= to).Take(int.CreateSaturating(max));
+            return [.. wanted.Select(row => row.Read(system, persistenceId))];
+        }
+    }
+
+    /// <summary>Like the unique key of an SQL journal, it refuses a second event with the same sequence number.</summary>
+    public void AppendEvents(ActorSystem system, IEnumerable<AtomicWrite> writes)
+    {
+        foreach (var write in writes)
+        {
+            var rows = ((IEnumerable<IPersistentRepresentation>)write.Payload).Select(written => StoredEvent.Of(system, written)).ToList();
+            lock (_actors)
+            {
+                var stored = Of(write.PersistenceId);
+                if (write.LowestSequenceNr <= stored.HighestNumber)
+                {
+                    throw new InvalidOperationException(
+                        $"The journal already has event {write.LowestSequenceNr} of {write.PersistenceId}.");
+                }
+
+                stored.Events.AddRange(rows);
+                stored.HighestNumber = write.HighestSequenceNr;
+            }
+        }
+    }
+
+    public void DeleteEvents(string persistenceId, long through)
+    {
+        lock (_actors)
+        {
+            Of(persistenceId).Events.RemoveAll(row => row.Number <= through);
+        }
     }
 }
 
@@ -38,7 +77,18 @@ internal sealed class StoredActor
     public long HighestNumber { get; set; }
 }
 
-internal sealed record StoredEvent(long Number, string Writer, StoredValue Value);
+/// <summary>It has no tags, because nothing here queries by tag.</summary>
+internal sealed record StoredEvent(long Number, string Writer, string AdapterManifest, StoredValue Value)
+{
+    public static StoredEvent Of(ActorSystem system, IPersistentRepresentation written)
+    {
+        var payload = written.Payload is Tagged tagged ? tagged.Payload : written.Payload;
+        return new StoredEvent(written.SequenceNr, written.WriterGuid, written.Manifest, StoredValue.Of(system, payload));
+    }
+
+    public Persistent Read(ActorSystem system, string persistenceId) =>
+        new(Value.Read(system), Number, persistenceId, AdapterManifest, writerGuid: Writer);
+}
 
 internal sealed record StoredSnapshot(SnapshotMetadata Metadata, StoredValue Value);
 

@@ -5,7 +5,7 @@ using Akka.Persistence.Journal;
 
 namespace ActorLab.BrowserCluster;
 
-/// <summary>Like the unique key of an SQL journal, it refuses a second event with the same sequence number.</summary>
+/// <summary>One node's journal plugin over the <see cref="SharedDatabase"/>.</summary>
 internal sealed class SharedJournal : AsyncWriteJournal
 {
     private readonly NodeProcess _process = NodeProcess.Current;
@@ -16,12 +16,7 @@ internal sealed class SharedJournal : AsyncWriteJournal
         IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max,
         Action<IPersistentRepresentation> recoveryCallback)
     {
-        var wanted = _process.Database.Of(persistenceId).Events.Where(row => row.Number >= fromSequenceNr && row.Number <= toSequenceNr);
-        foreach (var row in wanted.Take(int.CreateSaturating(max)))
-        {
-            recoveryCallback(new Persistent(row.Value.Read(_system), row.Number, persistenceId, writerGuid: row.Writer));
-        }
-
+        _process.Database.ReadEvents(_system, persistenceId, fromSequenceNr, toSequenceNr, max).ForEach(recoveryCallback);
         return Task.CompletedTask;
     }
 
@@ -32,34 +27,13 @@ internal sealed class SharedJournal : AsyncWriteJournal
         IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken) =>
         _process.Journal.Write(_section, [.. messages.Select(write => write.PersistenceId)], () =>
         {
-            foreach (var write in messages)
-            {
-                Append(write);
-            }
-
+            _process.Database.AppendEvents(_system, messages);
             return Task.FromResult<IImmutableList<Exception>>(null!); // No write is rejected.
         });
 
     protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken)
     {
-        _process.Database.Of(persistenceId).Events.RemoveAll(row => row.Number <= toSequenceNr);
+        _process.Database.DeleteEvents(persistenceId, toSequenceNr);
         return Task.CompletedTask;
-    }
-
-    /// <summary>Nothing here queries by tag.</summary>
-    private static object EventOf(IPersistentRepresentation written) => written.Payload is Tagged tagged ? tagged.Payload : written.Payload;
-
-    private void Append(AtomicWrite write)
-    {
-        var stored = _process.Database.Of(write.PersistenceId);
-        if (write.LowestSequenceNr <= stored.HighestNumber)
-        {
-            throw new InvalidOperationException($"The journal already has event {write.LowestSequenceNr} of {write.PersistenceId}.");
-        }
-
-        var rows = ((IEnumerable<IPersistentRepresentation>)write.Payload)
-            .Select(written => new StoredEvent(written.SequenceNr, written.WriterGuid, StoredValue.Of(_system, EventOf(written)))).ToList();
-        stored.Events.AddRange(rows);
-        stored.HighestNumber = write.HighestSequenceNr;
     }
 }

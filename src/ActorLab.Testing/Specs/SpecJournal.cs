@@ -4,7 +4,6 @@ using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Persistence;
 using Akka.Persistence.Journal;
-using Akka.Serialization;
 
 namespace ActorLab.Testing;
 
@@ -24,20 +23,14 @@ internal sealed class SpecJournal : AsyncWriteJournal
         IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max,
         Action<IPersistentRepresentation> recoveryCallback)
     {
-        var wanted = _to.Events.Of(persistenceId).Events.Where(row => row.Number >= fromSequenceNr && row.Number <= toSequenceNr);
-        foreach (var row in wanted.Take(int.CreateSaturating(max)))
-        {
-            var payload = _system.Serialization.Deserialize(row.Bytes, row.Serializer, row.Manifest);
-            recoveryCallback(new Persistent(payload, row.Number, persistenceId, row.AdapterManifest, writerGuid: row.Writer));
-        }
-
+        _to.Events.Database.ReadEvents(_system, persistenceId, fromSequenceNr, toSequenceNr, max).ForEach(recoveryCallback);
         return Task.CompletedTask;
     }
 
     public override Task<long> ReadHighestSequenceNrAsync(string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
     {
         Connect();
-        return Task.FromResult(_to.Events.Of(persistenceId).Highest);
+        return Task.FromResult(_to.Events.Database.Of(persistenceId).HighestNumber);
     }
 
     protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(
@@ -46,10 +39,7 @@ internal sealed class SpecJournal : AsyncWriteJournal
         var trouble = _fatal ?? Connect();
         if (trouble.Stores)
         {
-            foreach (var write in messages)
-            {
-                _to.Events.Append(write.PersistenceId, [.. ((IEnumerable<IPersistentRepresentation>)write.Payload).Select(Serialize)]);
-            }
+            _to.Events.Database.AppendEvents(_system, messages);
         }
 
         if (trouble.Exit is { } exit)
@@ -68,7 +58,7 @@ internal sealed class SpecJournal : AsyncWriteJournal
     protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken)
     {
         Connect();
-        _to.Events.Delete(persistenceId, toSequenceNr);
+        _to.Events.Database.DeleteEvents(persistenceId, toSequenceNr);
         return Task.CompletedTask;
     }
 
@@ -78,15 +68,6 @@ internal sealed class SpecJournal : AsyncWriteJournal
         var trouble = _to.Events.Troubles.GetValueOrDefault(_to.Node) ?? new JournalTrouble();
         return trouble.Fails ? throw new IOException("The spec makes this journal fail.") : trouble;
     }
-
-    private SharedEvent Serialize(IPersistentRepresentation written) => Serialization.WithTransport(_system, () =>
-    {
-        var payload = written.Payload is Tagged tagged ? tagged.Payload : written.Payload;
-        var serializer = _system.Serialization.FindSerializerFor(payload);
-        return new SharedEvent(
-            written.SequenceNr, written.WriterGuid, written.Manifest, serializer.Identifier,
-            Serialization.ManifestFor(serializer, payload), serializer.ToBinary(payload));
-    });
 
     internal sealed class Connection(SharedEvents events, NodeId node) : Setup
     {
