@@ -9,8 +9,8 @@ internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, FaultDiary
 {
     private const string Sources = "bank/";
 
-    /// <summary>The exit code of a node that has left or was downed.</summary>
-    private const int EndedByCluster = 255;
+    /// <summary>Akka.Hosting ends a node that has left or was downed with -1, of which Unix keeps the lowest byte.</summary>
+    private static readonly int EndedByCluster = OperatingSystem.IsWindows() ? -1 : 255;
 
     protected override PlayedStep? StepOf(long at, string palette, string command, CommandContext c) =>
         PlayedStep.OfBankCommand(at, palette, command, c);
