@@ -37,6 +37,16 @@ public sealed class StorySpecs : IDisposable
             line => Assert.Matches("lost.*dead letter", line));
     }
 
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task Equal_questions_from_two_nodes_get_their_own_answers()
+    {
+        var story = await _here.Lab(1, ["simulate", "--app", $"{Apps.Stories}#Crossing", .. Short, "--threads=1"]);
+        Assert.Contains("on n2 asks", story, StringComparison.Ordinal);
+        Assert.Contains("on n3 asks", story, StringComparison.Ordinal);
+        Assert.DoesNotContain("but it reaches", story, StringComparison.Ordinal);
+    }
+
     /// <summary>A story that changed a step would be told again without lines.</summary>
     [Fact]
     [Trait("Tier", "Weekly")]
