@@ -13,6 +13,8 @@ namespace ActorLab.Testing;
 /// <param name="output">Gets the logs of all nodes.</param>
 public abstract class MultiNodeLabSpec(SpecOptions options, ITestOutputHelper output)
 {
+    private const int MaxUndecidedRuns = 3;
+
     /// <summary>A script that fails breaks the barriers at once, so only one that hangs makes the others wait this long.</summary>
     private static readonly TimeSpan BarrierLimit = TimeSpan.FromMinutes(5);
 
@@ -58,6 +60,27 @@ public abstract class MultiNodeLabSpec(SpecOptions options, ITestOutputHelper ou
             _script.Value = new Script(spec, node, conductor, roles);
             return script();
         });
+    }
+
+    /// <summary>
+    /// Like <see cref="RunOnAllNodesAsync"/>, but if <see cref="AssertPropertiesAsync"/> only lacks evidence, it starts again on a new
+    /// cluster, for three runs at most. Correct code may give none, as when an election aborts the only transaction.
+    /// </summary>
+    /// <exception cref="SpecFailure">A script failed in any other way, or no run had evidence.</exception>
+    protected async Task RunUntilDecidedAsync(Func<Task> script)
+    {
+        for (var run = 1; ; run++)
+        {
+            try
+            {
+                await RunOnAllNodesAsync(script);
+                return;
+            }
+            catch (SpecFailure failure) when (failure.Kind == FailureKind.NoEvidence && run < MaxUndecidedRuns)
+            {
+                output.WriteLine($"Run {run} was undecided, so the spec starts again. {failure.InnerException?.Message}");
+            }
+        }
     }
 
     /// <summary>Runs the code if this node is one of these. The other nodes go on at once.</summary>
@@ -118,15 +141,21 @@ public abstract class MultiNodeLabSpec(SpecOptions options, ITestOutputHelper ou
     protected Task AssertPropertiesAsync(params string[] names) => Current.Roles.AssertProperties(names);
 
     /// <summary>Asserts that no sharded entity or singleton is alive on two running nodes. A hand-over gets 15 seconds to end.</summary>
-    /// <exception cref="SpecFailure">One stays alive on several nodes.</exception>
-    protected Task AssertOneInstanceAsync() => AwaitAssertAsync(() =>
+    /// <param name="allowNone">Whether it passes while no entity or singleton is alive at all.</param>
+    /// <exception cref="SpecFailure">One stays alive on several nodes, or there is none to check.</exception>
+    protected Task AssertOneInstanceAsync(bool allowNone = false) => AwaitAssertAsync(() =>
     {
-        var homes = from node in Current.Spec.Nodes
-                    from name in ActorTree.All((ExtendedActorSystem)node.System).Select(ActorTree.UniqueName).OfType<string>().Distinct()
-                    group node.Name by name;
-        if (homes.FirstOrDefault(nodes => nodes.Count() > 1) is { } twice)
+        var homes = (from node in Current.Spec.Nodes
+                     from name in ActorTree.All((ExtendedActorSystem)node.System).Select(ActorTree.UniqueName).OfType<string>().Distinct()
+                     group node.Name by name).ToList();
+        if (homes.Find(nodes => nodes.Count() > 1) is { } twice)
         {
             throw new SpecFailure($"One Instance is broken. The {twice.Key} is alive on {string.Join(" and ", twice)}.");
+        }
+
+        if (homes.Count == 0 && !allowNone)
+        {
+            throw new SpecFailure("There is no evidence for One Instance. No sharded entity or singleton is alive.");
         }
     });
 

@@ -57,7 +57,7 @@ internal sealed class RoleWatch(LabSpec spec, SpecSubject? subject) : IDisposabl
         var needsAny = names.Length == 0 && lacking.Count == verdicts.Count;
         if (lacking.Find(verdict => needsAny || names.Contains(verdict.Name)) is { } first)
         {
-            throw new SpecFailure($"There is no evidence for {first.Name}. {first.Sentence}");
+            throw new SpecFailure($"There is no evidence for {first.Name}. {first.Sentence}") { Kind = FailureKind.NoEvidence };
         }
     }
 

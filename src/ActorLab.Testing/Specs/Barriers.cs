@@ -68,7 +68,10 @@ public sealed class Barriers(Set<NodeId> nodes)
     {
         if (gate.Arrived != nodes && nodes.Except(gate.Arrived).FirstOrDefault(_gone.ContainsKey) is { Name: not null } lost)
         {
-            gate.Opened.TrySetException(new SpecFailure($"The barrier '{name}' never opens: {lost} {_gone[lost]} without coming."));
+            gate.Opened.TrySetException(new SpecFailure($"The barrier '{name}' never opens: {lost} {_gone[lost]} without coming.")
+            {
+                Kind = FailureKind.Consequence,
+            });
         }
     }
 

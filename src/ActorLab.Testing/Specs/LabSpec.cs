@@ -98,7 +98,10 @@ public sealed class LabSpec : IAsyncDisposable
         if (failures.OfType<Failed>().OrderBy(failure => failure.At).ToList() is [var first, ..] all)
         {
             // Who failed first made the others fail, or not: all are told, the first is the cause.
-            throw new SpecFailure(string.Join(Environment.NewLine, all.Select(failed => $"{failed.Node}: {failed.Cause.Message}")), first.Cause);
+            throw new SpecFailure(string.Join(Environment.NewLine, all.Select(failed => $"{failed.Node}: {failed.Cause.Message}")), first.Cause)
+            {
+                Kind = all.Max(failed => SpecFailure.KindOf(failed.Cause)),
+            };
         }
     }
 

@@ -37,7 +37,7 @@ public static class Patience
                 if (Stopwatch.GetTimestamp() >= until)
                 {
                     var seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
-                    throw new SpecFailure($"It did not hold within {seconds:F1} s. Last: {e.Message}", e);
+                    throw new SpecFailure($"It did not hold within {seconds:F1} s. Last: {e.Message}", e) { Kind = SpecFailure.KindOf(e) };
                 }
             }
 

@@ -70,7 +70,9 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
             "Assert.True(_possible.Values.Any(totals => !totals.Contains(0)), \"No write was acknowledged, so there is no evidence.\");",
             CheckAll,
             script.NextBarrier());
-        script.Once("await AssertOneInstanceAsync();");
+
+        // Edited actors need not be entities or singletons, unless the run had one twice.
+        script.Once($"await AssertOneInstanceAsync({(run.Broken.Contains(BankProperties.OneInstance) ? "" : "allowNone: true")});");
         if (run.Broken.Contains(BankProperties.Answers))
         {
             script.Once("await ServeQueue();");
@@ -105,7 +107,7 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
             "    \"No side of the partition was downed.\"), Limit);",
             "await ServeCustomers();",
             script.NextBarrier());
-        script.Once("await AssertOneInstanceAsync();");
+        script.Once("await AssertOneInstanceAsync(allowNone: true); // The resolver may have downed every side.");
     }
 
     private void Serve()

@@ -67,7 +67,7 @@ internal sealed record PlayedRoles(
                 private static SpecOptions Options => {{OptionsWith(literals)}};
 
                 [Fact]
-                public Task The_properties_hold() => RunOnAllNodesAsync(async () =>
+                public Task The_properties_hold() => RunUntilDecidedAsync(async () =>
                 {
             {{script.ToText()}}
                 });

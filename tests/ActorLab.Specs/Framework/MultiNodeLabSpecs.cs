@@ -34,7 +34,25 @@ public sealed class MultiNodeLabSpecs(ITestOutputHelper output)
         await Fails(
             "no evidence for Linearizability",
             () => Patience.Within(TimeSpan.FromSeconds(0.1), () => AssertPropertiesAsync("Linearizability")));
+        await Fails("no evidence for One Instance", () => Patience.Within(TimeSpan.FromSeconds(0.1), () => AssertOneInstanceAsync()));
+        await AssertOneInstanceAsync(allowNone: true);
     });
+
+    [Theory(Timeout = LabSpec.Limit)]
+    [InlineData(false, 3)]
+    [InlineData(true, 1)]
+    public async Task A_run_is_repeated_only_while_evidence_is_all_that_it_lacks(bool failsOtherwise, int expectedRuns)
+    {
+        var runs = 0;
+        await Fails("no evidence for Linearizability", () => RunUntilDecidedAsync(async () =>
+        {
+            RunOn(() => runs++, n1);
+            await RunOnAsync(() => Patience.Within(TimeSpan.FromSeconds(0.1), () => AssertPropertiesAsync("Linearizability")), n1);
+            RunOn(() => Assert.False(failsOtherwise), n2);
+            await EnterBarrierAsync("never");
+        }));
+        Assert.Equal(expectedRuns, runs);
+    }
 
     [Fact(Timeout = LabSpec.Limit)]
     [Trait("Tier", "Weekly")]
