@@ -88,11 +88,22 @@ public sealed class LabConductor
                     await ExitAsync(_spec.Names); // All wait to join a cluster that has been downed.
                 }
 
+                await _lives.Exit(_spec.Nodes.Where(WasDownedWhileJoining).Select(node => node.Name).ToSet());
                 await _spec.AwaitLinks(TimeSpan.FromSeconds(5));
                 await _spec.AwaitMembersUp(TimeSpan.Zero);
                 Assert.All(_spec.Names, node => Assert.True(IsUp(node), $"{node} is down."));
             },
             RecoveryLimit);
+    }
+
+    /// <summary>Such a node never exits by itself, because Akka's resolver does nothing on a node that is still Joining.</summary>
+    private bool WasDownedWhileJoining(SpecNode node)
+    {
+        var cluster = node.Cluster;
+        var knownToOthers = _spec.Nodes.Where(other => other != node).SelectMany(other => other.Cluster.State.Members);
+        return cluster.SelfMember.Status == MemberStatus.Joining
+            && !cluster.State.Unreachable.IsEmpty
+            && !knownToOthers.Any(member => member.UniqueAddress == cluster.SelfUniqueAddress);
     }
 
     private void Strike(NodeId node, string what, JournalTrouble trouble)

@@ -15,6 +15,11 @@ internal static class PlainActors
     public static Config Hocon => ConfigurationFactory.ParseString("""
         akka {
           remote.untrusted-mode = off
+
+          # Akka can open two connections to an address that it has quarantined. If a connection serves both directions, the restarted
+          # node may then read one while its peer writes to the other, and the quick resolver below would down it again.
+          remote.use-passive-connections = off
+
           actor.default-dispatcher.executor = default-executor
           actor.serializers {
             json = "Akka.Serialization.NewtonSoftJsonSerializer, Akka"
