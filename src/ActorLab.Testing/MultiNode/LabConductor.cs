@@ -81,6 +81,7 @@ public sealed class LabConductor
         await Patience.AwaitAssert(
             async () =>
             {
+                await _lives.Exit(_spec.Nodes.Where(IsStuckJoining).Select(node => node.Name).ToSet());
                 await RestartAsync(_spec.Names);
                 await _spec.AwaitMembersUp(TimeSpan.FromSeconds(5)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 if (_spec.Nodes.All(node => node.Cluster.SelfMember.Status == MemberStatus.Removed))
@@ -88,7 +89,6 @@ public sealed class LabConductor
                     await ExitAsync(_spec.Names); // All wait to join a cluster that has been downed.
                 }
 
-                await _lives.Exit(_spec.Nodes.Where(WasDownedWhileJoining).Select(node => node.Name).ToSet());
                 await _spec.AwaitLinks(TimeSpan.FromSeconds(5));
                 await _spec.AwaitMembersUp(TimeSpan.Zero);
                 Assert.All(_spec.Names, node => Assert.True(IsUp(node), $"{node} is down."));
@@ -96,14 +96,19 @@ public sealed class LabConductor
             RecoveryLimit);
     }
 
-    /// <summary>Such a node never exits by itself, because Akka's resolver does nothing on a node that is still Joining.</summary>
-    private bool WasDownedWhileJoining(SpecNode node)
+    /// <summary>
+    /// Whether a node was downed while it joined, or has joined through such a node. It never exits by itself, because Akka's resolver
+    /// does nothing on a node that is still Joining.
+    /// </summary>
+    private bool IsStuckJoining(SpecNode node)
     {
         var cluster = node.Cluster;
-        var knownToOthers = _spec.Nodes.Where(other => other != node).SelectMany(other => other.Cluster.State.Members);
+        var knownToMembers = _spec.Nodes
+            .Where(other => other.Cluster.SelfMember.Status == MemberStatus.Up)
+            .SelectMany(other => other.Cluster.State.Members);
         return cluster.SelfMember.Status == MemberStatus.Joining
             && !cluster.State.Unreachable.IsEmpty
-            && !knownToOthers.Any(member => member.UniqueAddress == cluster.SelfUniqueAddress);
+            && !knownToMembers.Any(member => member.UniqueAddress == cluster.SelfUniqueAddress);
     }
 
     private void Strike(NodeId node, string what, JournalTrouble trouble)
