@@ -1,0 +1,31 @@
+name: Test
+
+on:
+  push:
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          dotnet-version: 10.0.x
+      - name: Add the feed of ActorLab's packages
+        env:
+          FEED: ${{ vars.ACTORLAB_FEED }}
+        run: dotnet nuget add source "${FEED:-$PWD/feed}" --name actorlab
+      - name: Run the seeds, and the test on processes
+        run: dotnet test
+      # lab replay repeats a failed seed from its run.json.
+      - name: Keep the failed runs
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: lab-tests
+          path: tests/bin/**/lab-tests/

@@ -1,0 +1,4 @@
+using ActorLab.Lab;
+using Own.Algorithm1;
+
+return await Lab.Run(args, [.. Classics.All, LockAlgorithm.Value]);
