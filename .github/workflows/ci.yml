@@ -36,15 +36,29 @@ jobs:
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends ca-certificates curl gcc git jq libc6-dev libicu72 procps python3
           git config --global --add safe.directory '*'
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # .ci/new-files reads the history
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 10.0.x
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         if: matrix.part == 'wine'
       - run: .ci/run ${{ matrix.part && '--weekly' }} ${{ matrix.part }}
+
+  # A job of its own, because a new advisory can fail it for any commit. It also fails if the advisories cannot be fetched.
+  audit:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
+        with:
+          dotnet-version: 10.0.x
+        env:
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # apart from the runner's own SDKs, so that this one is used
+      - name: Look for packages with known vulnerabilities
+        run: dotnet restore -p:NuGetAudit=true -p:NuGetAuditMode=all -warnaserror
 
   other-systems:
     strategy:
@@ -58,10 +72,12 @@ jobs:
         shell: bash
     steps:
       - run: git config --global core.longpaths true
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 10.0.x
+        env:
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # apart from the runner's own SDKs, so that this one is used
       - name: Start a lab, break it, and end it
         run: |
           dotnet run --project src/ActorLab.Lab -- up --detach

@@ -12,10 +12,12 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 10.0.x
+        env:
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # apart from the runner's own SDKs, so that this one is used
       - name: Add the feed of ActorLab's packages
         env:
           FEED: ${{ vars.ACTORLAB_FEED }}
@@ -25,7 +27,7 @@ jobs:
       # lab replay repeats a failed seed from its run.json.
       - name: Keep the failed runs
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: lab-tests
           path: tests/bin/**/lab-tests/
