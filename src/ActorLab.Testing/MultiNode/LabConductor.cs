@@ -1,5 +1,4 @@
 using ActorLab.Core;
-using Akka.Actor;
 using Akka.Cluster;
 using Direction = Akka.Remote.Transport.ThrottleTransportAdapter.Direction;
 
@@ -20,7 +19,7 @@ public sealed class LabConductor
         _lives = lives;
     }
 
-    /// <summary>Whether a node is running. One with plain actors also exits when the cluster removes it.</summary>
+    /// <summary>Whether a node is running. One with plain actors also exits when its actor system ends.</summary>
     public bool IsUp(NodeId node) => _spec[node].IsUp;
 
     /// <summary>Drops all packets that a node sends to a target, receives from it, or both. Other links stay as they are.</summary>
@@ -42,14 +41,20 @@ public sealed class LabConductor
         ? throw new InvalidOperationException("Link rules act only on the messages of an algorithm's roles, and this spec has none.")
         : _lives.InTurn(() => _spec.Obey(rules));
 
-    /// <summary>Crashes those of these nodes that are up, without leaving the cluster. Their scripts go on.</summary>
+    /// <summary>
+    /// Crashes those of these nodes that are up, without leaving the cluster. Their scripts go on. Use it for both <c>Exit</c> and
+    /// <c>Shutdown</c> of Akka's conductor.
+    /// </summary>
     public Task ExitAsync(params Set<NodeId> nodes) => _lives.Exit(Known(nodes));
 
-    /// <summary>Runs a node's coordinated shutdown, which hands over its singletons and shards, and then ends the node.</summary>
+    /// <summary>
+    /// Makes a node leave gracefully, as SIGTERM does: it hands over its singletons and shards, and then ends. Akka's
+    /// <c>TestConductor.Shutdown</c> does not leave, and is like <see cref="ExitAsync"/>.
+    /// </summary>
     public async Task ShutdownAsync(NodeId node)
     {
-        await _lives.InTurn(() =>
-            IsUp(node) ? CoordinatedShutdown.Get(_spec[node].System).Run(CoordinatedShutdown.ClrExitReason.Instance) : Task.CompletedTask);
+        Known([node]);
+        await _lives.InTurn(() => IsUp(node) ? _spec[node].Leave() : Task.CompletedTask);
         await ExitAsync(node);
     }
 
@@ -69,19 +74,25 @@ public sealed class LabConductor
         Strike(node, "ends its node at the next write", new JournalTrouble { Exit = _lives.Exit, Stores = stored });
 
     /// <summary>Ends the faults of all journals.</summary>
-    public void HealJournals() => _spec.Events?.Troubles.Clear();
+    public void HealJournals() => _spec.Stores?.Troubles.Clear();
 
     /// <summary>Ends all faults, and restarts nodes that are down or get downed, until all are Up in one cluster.</summary>
     /// <exception cref="SpecFailure">That took more than two minutes.</exception>
+    /// <exception cref="InvalidOperationException">The scripts form the cluster.</exception>
     public async Task RecoverAsync()
     {
+        if (!_spec.FormsCluster)
+        {
+            throw new InvalidOperationException("RecoverAsync needs SpecOptions.FormsCluster: use HealAsync and RestartAsync, and join.");
+        }
+
         HealJournals();
         await HealAsync();
         await _lives.InTurn(() => _spec.Obey());
         await Patience.AwaitAssert(
             async () =>
             {
-                await _lives.Exit(_spec.Nodes.Where(IsStuckJoining).Select(node => node.Name).ToSet());
+                await _lives.Exit(_spec.Nodes.Where(IsOutForGood).Select(node => node.Name).ToSet());
                 await RestartAsync(_spec.Names);
                 await _spec.AwaitMembersUp(TimeSpan.FromSeconds(5)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 if (_spec.Nodes.All(node => node.Cluster.SelfMember.Status == MemberStatus.Removed))
@@ -95,6 +106,9 @@ public sealed class LabConductor
             },
             RecoveryLimit);
     }
+
+    /// <summary>An application's settings may keep its actor system running after the cluster has removed it.</summary>
+    private bool IsOutForGood(SpecNode node) => node.Cluster.IsTerminated || IsStuckJoining(node);
 
     /// <summary>
     /// Whether a node was downed while it joined, or has joined through such a node. It never exits by itself, because Akka's resolver
@@ -113,11 +127,11 @@ public sealed class LabConductor
 
     private void Strike(NodeId node, string what, JournalTrouble trouble)
     {
-        var events = _spec.Events
-            ?? throw new InvalidOperationException("Only a spec with SpecOptions.Actors has a journal that can fail.");
+        var stores = _spec.Stores
+            ?? throw new InvalidOperationException("Only a spec with plain actors has a journal that can fail.");
         Known([node]);
         _spec.Say($"the journal of {node} {what}");
-        events.Troubles[node] = trouble;
+        stores.Troubles[node] = trouble;
     }
 
     private Set<Link> Links(NodeId node, NodeId target, Direction direction)

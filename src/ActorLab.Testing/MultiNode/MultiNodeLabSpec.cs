@@ -1,7 +1,8 @@
+using System.Collections.Concurrent;
 using ActorLab.Cluster.Inspection;
 using ActorLab.Core;
 using Akka.Actor;
-using Akka.TestKit;
+using Akka.Hosting;
 
 namespace ActorLab.Testing;
 
@@ -11,7 +12,7 @@ namespace ActorLab.Testing;
 /// </summary>
 /// <param name="options">The nodes, and the algorithm or the actors that they run.</param>
 /// <param name="output">Gets the logs of all nodes.</param>
-public abstract class MultiNodeLabSpec(SpecOptions options, ITestOutputHelper output)
+public abstract partial class MultiNodeLabSpec(SpecOptions options, ITestOutputHelper output)
 {
     private const int MaxUndecidedRuns = 3;
 
@@ -32,8 +33,12 @@ public abstract class MultiNodeLabSpec(SpecOptions options, ITestOutputHelper ou
     /// <summary>This node's view of the cluster.</summary>
     protected AkkaCluster Cluster => Current.Node.Cluster;
 
-    /// <summary>This node's test actor. There is no implicit sender, so pass it to <c>Tell</c>.</summary>
-    protected IActorRef TestActor => Current.Node.Kit.TestActor;
+    /// <summary>The actors that the application has registered on this node.</summary>
+    protected ActorRegistry ActorRegistry => Current.Node.ActorRegistry;
+
+    /// <summary>The application's services on this node. After a restart they are new ones.</summary>
+    /// <exception cref="InvalidOperationException">The spec starts no application.</exception>
+    protected IServiceProvider ServiceProvider => Current.Node.ServiceProvider;
 
     /// <summary>Injects faults. The script of any node may use it.</summary>
     protected LabConductor TestConductor => Current.Conductor;
@@ -41,24 +46,18 @@ public abstract class MultiNodeLabSpec(SpecOptions options, ITestOutputHelper ou
     private Script Current => _script.Value
         ?? throw new InvalidOperationException($"No node runs this code: put it into the script of {nameof(RunOnAllNodesAsync)}.");
 
-    /// <summary>Retries an assertion until it passes, by default for 15 seconds.</summary>
-    protected static Task AwaitAssertAsync(Action assertion, TimeSpan? duration = null) => Patience.AwaitAssert(assertion, duration);
-
-    /// <inheritdoc cref="AwaitAssertAsync(Action, TimeSpan?)"/>
-    protected static Task AwaitAssertAsync(Func<Task> assertion, TimeSpan? duration = null) => Patience.AwaitAssert(assertion, duration);
-
     /// <summary>Starts a cluster, runs the script on all its nodes concurrently, and stops the cluster.</summary>
     /// <exception cref="SpecFailure">A script failed. The message names the node.</exception>
     protected async Task RunOnAllNodesAsync(Func<Task> script)
     {
         await using var spec = await LabSpec.Start(output, options with { IsScripted = true });
         using var roles = new RoleWatch(spec, options.Subject);
-        await using var lives = new SpecLives(spec, exitsWhenRemoved: options.Actors is not null);
+        await using var lives = new SpecLives(spec, exitsWithSystem: options.IsPlain);
         var conductor = new LabConductor(spec, lives);
         await spec.RunOn(spec.Names, node =>
         {
             _script.Value = new Script(spec, node, conductor, roles);
-            return script();
+            return options.ImplicitSender ? new ImplicitSender(node).Run(script) : script();
         });
     }
 
@@ -86,30 +85,34 @@ public abstract class MultiNodeLabSpec(SpecOptions options, ITestOutputHelper ou
     /// <summary>Runs the code if this node is one of these. The other nodes go on at once.</summary>
     protected void RunOn(Action thunk, params Set<NodeId> nodes)
     {
-        if (IsOneOf(nodes))
+        if (IsNode(nodes))
         {
             thunk();
         }
     }
 
     /// <inheritdoc cref="RunOn"/>
-    protected Task RunOnAsync(Func<Task> thunk, params Set<NodeId> nodes) => IsOneOf(nodes) ? thunk() : Task.CompletedTask;
+    protected Task RunOnAsync(Func<Task> thunk, params Set<NodeId> nodes) => IsNode(nodes) ? thunk() : Task.CompletedTask;
 
-    /// <summary>Waits until the scripts of all nodes are here, also those of nodes that are down. Each name is used once.</summary>
+    /// <summary>Whether this node is one of these.</summary>
+    /// <exception cref="ArgumentException">There is no node, or a misspelt one, whose code would pass without running.</exception>
+    protected bool IsNode(params Set<NodeId> nodes) => nodes.IsEmpty || !nodes.IsSubsetOf(Nodes)
+        ? throw new ArgumentException($"RunOn needs some of the nodes {Nodes}, not {nodes}.")
+        : nodes.Contains(Myself);
+
+    /// <summary>Waits until the scripts of all nodes are here, also those of nodes that are down. A name may be used again.</summary>
     /// <exception cref="SpecFailure">Another script failed, or ended without entering the barrier.</exception>
-    protected Task EnterBarrierAsync(string name) => Current.Node.Barrier(name, BarrierLimit);
+    protected async Task EnterBarrierAsync(string name)
+    {
+        var times = Current.Barriers.AddOrUpdate(name, 1, (_, before) => before + 1);
+        await Current.Node.Barrier(times == 1 ? name : $"{name} (time {times})", BarrierLimit);
+
+        // The last script to arrive resumes like the others, and so gets a new implicit sender if its node was restarted meanwhile.
+        await Task.Yield();
+    }
 
     /// <summary>The root of a node's actor paths, as in <c>Node(n2) / "user" / "echo"</c>.</summary>
-    protected ActorPath Node(NodeId name) => new RootActorPath(Current.Spec[name].Address);
-
-    /// <summary>Creates one of Akka's test probes on this node.</summary>
-    protected TestProbe CreateTestProbe() => Current.Node.Kit.CreateTestProbe();
-
-    /// <summary>Expects a message of this type at <see cref="TestActor"/> within 20 seconds, and returns it.</summary>
-    protected async Task<T> ExpectMsgAsync<T>() => await Current.Node.Kit.ExpectMsgAsync<T>();
-
-    /// <summary>Expects this message at <see cref="TestActor"/> within 20 seconds.</summary>
-    protected async Task<T> ExpectMsgAsync<T>(T message) => await Current.Node.Kit.ExpectMsgAsync(message);
+    protected ActorPath Node(NodeId name) => new RootActorPath(GetAddress(name));
 
     /// <summary>
     /// An actor that hands commands to one of the algorithm's roles on this node. The sender gets the role's reply, or
@@ -159,13 +162,11 @@ public abstract class MultiNodeLabSpec(SpecOptions options, ITestOutputHelper ou
         }
     });
 
-    /// <summary>Code for no node, or for a misspelt one, would pass without running.</summary>
-    private bool IsOneOf(Set<NodeId> nodes) => nodes.IsEmpty || !nodes.IsSubsetOf(Nodes)
-        ? throw new ArgumentException($"RunOn needs some of the nodes {Nodes}, not {nodes}.")
-        : nodes.Contains(Myself);
-
     private sealed record Script(LabSpec Spec, SpecNode Node, LabConductor Conductor, RoleWatch Roles)
     {
         public int Elections { get; set; }
+
+        /// <summary>How often this script has entered each barrier.</summary>
+        public ConcurrentDictionary<string, int> Barriers { get; } = [];
     }
 }

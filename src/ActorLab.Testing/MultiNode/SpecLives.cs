@@ -8,14 +8,14 @@ internal sealed class SpecLives : IAsyncDisposable
 {
     private readonly SemaphoreSlim _one = new(1);
     private readonly LabSpec _spec;
-    private readonly bool _exitsWhenRemoved;
+    private readonly bool _exitsWithSystem;
     private bool _isOver;
 
-    public SpecLives(LabSpec spec, bool exitsWhenRemoved)
+    public SpecLives(LabSpec spec, bool exitsWithSystem)
     {
         _spec = spec;
-        _exitsWhenRemoved = exitsWhenRemoved;
-        WatchMembership(spec.Names);
+        _exitsWithSystem = exitsWithSystem;
+        WatchSystems(spec.Names);
     }
 
     public Task Exit(Set<NodeId> names) =>
@@ -30,7 +30,7 @@ internal sealed class SpecLives : IAsyncDisposable
         if (names.Where(name => !IsUp(name)).ToSet() is { IsEmpty: false } down)
         {
             await _spec.Restart(down);
-            WatchMembership(down);
+            WatchSystems(down);
         }
     });
 
@@ -42,7 +42,7 @@ internal sealed class SpecLives : IAsyncDisposable
         {
             if (!_isOver)
             {
-                await change();
+                await Task.Run(change); // away from the implicit sender of the script that asks
             }
         }
         finally
@@ -51,7 +51,7 @@ internal sealed class SpecLives : IAsyncDisposable
         }
     }
 
-    /// <summary>The semaphore stays usable, because the nodes report their removal while the spec stops them.</summary>
+    /// <summary>The semaphore stays usable, because the nodes report their end while the spec stops them.</summary>
     public async ValueTask DisposeAsync()
     {
         await _one.WaitAsync();
@@ -61,17 +61,18 @@ internal sealed class SpecLives : IAsyncDisposable
 
     private bool IsUp(NodeId name) => _spec[name].IsUp;
 
-    /// <summary>An application's process ends when its node has left the cluster or was downed.</summary>
-    private void WatchMembership(Set<NodeId> names)
+    /// <summary>An application's process ends with its actor system, which Akka ends when the node has left or was downed.</summary>
+    private void WatchSystems(Set<NodeId> names)
     {
-        if (!_exitsWhenRemoved)
+        if (!_exitsWithSystem)
         {
             return;
         }
 
-        foreach (var system in names.Select(name => _spec[name].System))
+        foreach (var node in names.Select(name => _spec[name]))
         {
-            AkkaCluster.Get(system).RegisterOnMemberRemoved(() => Task.Run(() => Exit(system)));
+            var system = node.System;
+            _ = node.Ended.ContinueWith(_ => Exit(system), TaskScheduler.Default);
         }
     }
 }

@@ -24,12 +24,13 @@ public sealed class LabSpec : IAsyncDisposable
     {
         _output = output;
         _options = options;
+        options.Validate();
         Names = [.. options.NamesInOrder];
         _nodes = Names.ToMap(name => name, name => new SpecNode(this, name));
         var setup = options.Build(Names);
         _folder = new TempFolder();
         Setup = options.IsScripted ? setup with { FeedDir = _folder.Path } : setup;
-        Events = options.Actors is null ? null : new SharedEvents();
+        Stores = options.IsPlain ? new SpecStores(_folder.Path) : null;
         Dice = new Random(_seed);
     }
 
@@ -46,7 +47,10 @@ public sealed class LabSpec : IAsyncDisposable
 
     internal ScenarioSetup Setup { get; }
 
-    internal SharedEvents? Events { get; }
+    /// <summary>Null unless the nodes run plain actors.</summary>
+    internal SpecStores? Stores { get; }
+
+    internal bool FormsCluster => _options.FormsCluster;
 
     internal Set<Link> Cuts => _plan.Cuts;
 
@@ -59,8 +63,7 @@ public sealed class LabSpec : IAsyncDisposable
             spec.Say("seed", $"{spec._seed} (for timers and random choices; repeat it with {SpecSeed.Variable}={spec._seed})");
             await Task.WhenAll(spec.Names.Select(name => Task.Run(() => spec.Open(name, port: 0))));
             await Task.WhenAll(spec._nodes.Values.Select(spec.Host));
-            await NodeStart.Join([.. options.NamesInOrder.Select(name => spec[name])], options);
-            await spec.AwaitMembersUp();
+            await spec.FormCluster();
             await spec.AwaitLinks();
             spec.Say("spec", "all nodes are up");
             return spec;
@@ -162,10 +165,12 @@ public sealed class LabSpec : IAsyncDisposable
         var seeds = Nodes.Select(node => node.Address).ToList();
         await Task.WhenAll(names.Select(name => Task.Run(() => Reopen(name))));
         await Task.WhenAll(names.Select(name => Host(this[name])));
-        foreach (var name in names)
+        foreach (var name in names.Where(_ => FormsCluster))
         {
             this[name].Cluster.JoinSeedNodes(seeds.Count > 0 ? seeds : [this[names[0]].Address]);
         }
+
+        await Task.WhenAll(names.Select(name => this[name].AwaitStarted()));
     }
 
     /// <summary>
@@ -236,6 +241,22 @@ public sealed class LabSpec : IAsyncDisposable
         }
     }
 
+    /// <summary>An application starts while its node joins, because its start may wait for the cluster.</summary>
+    private async Task FormCluster()
+    {
+        if (FormsCluster)
+        {
+            await NodeStart.Join([.. _options.NamesInOrder.Select(name => this[name])], _options);
+        }
+
+        await Task.WhenAll(_nodes.Values.Select(node => node.AwaitStarted()));
+        if (FormsCluster)
+        {
+            await AwaitMembersUp();
+            await PlainActors.AwaitRegions(Nodes.Where(_ => _options.IsPlain).Select(node => node.System));
+        }
+    }
+
     private void Open(NodeId name, int port)
     {
         var config = new NodeConfig
@@ -247,7 +268,7 @@ public sealed class LabSpec : IAsyncDisposable
             DataDir = _folder.Of(name),
             TokenFile = "",
         };
-        var boot = NodeStart.Open(_options, config, _output.For(name), Events);
+        var boot = NodeStart.Open(_options, config, _output.For(name), Stores);
         this[name].Address = NodeStart.AddressOf(boot.System);
         this[name].Begin(boot);
     }

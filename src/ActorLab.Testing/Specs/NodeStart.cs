@@ -2,8 +2,9 @@ using ActorLab.Cluster;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Cluster;
+using Akka.Configuration;
 using Akka.TestKit;
-using Akka.TestKit.Xunit2;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorLab.Testing;
 
@@ -14,27 +15,19 @@ internal static class NodeStart
     /// <param name="options">Of the spec.</param>
     /// <param name="config">Of the node.</param>
     /// <param name="output">Takes its log.</param>
-    /// <param name="events">The journal of plain actors; null if there are none.</param>
-    public static SpecNode.Boot Open(SpecOptions options, NodeConfig config, ITestOutputHelper output, SharedEvents? events)
+    /// <param name="stores">Those of plain actors; null if there are none.</param>
+    public static SpecNode.Boot Open(SpecOptions options, NodeConfig config, ITestOutputHelper output, SpecStores? stores)
     {
         var folder = NodeFolder.Open(config);
         try
         {
-            var hocon = SpecHocon.For(config.RemotingPort, options)
-                .WithFallback(PlainActors.SnapshotsIn(Path.Combine(config.DataDir, "..", ".snapshots")));
-            var setup = ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(hocon));
-            if (events is not null)
-            {
-                setup = setup.And(new SpecJournal.Connection(events, config.Id));
-            }
-            else if (options.Store == StoreKind.Sqlite)
-            {
-                SqliteStore.Check(folder.Path, new JournalOwner(config.LabId, config.Name), folder.Incarnation);
-                setup = setup.And(SqliteStore.Setup(folder.Path));
-            }
-
-            var system = ActorSystem.Create(NodeSystem.Name, setup);
-            return new SpecNode.Boot(system, folder, new Kit(system, output));
+            Config Hocon(Config? application) => SpecHocon.For(config.RemotingPort, options, config.Id, stores, application);
+            var application = options.HasApplication
+                ? new SpecApplication(options, config.Id, Hocon, new JournalAccess(stores!, config.Id), output)
+                : null;
+            var system = application?.Services.GetRequiredService<ActorSystem>() ?? ActorSystem.Create(
+                NodeSystem.Name, SetupOf(options, config, folder, stores).And(BootstrapSetup.Create().WithConfig(Hocon(null))));
+            return new SpecNode.Boot(system, folder, new Kit(system, output)) { Application = application };
         }
         catch
         {
@@ -49,16 +42,14 @@ internal static class NodeStart
         foreach (var node in nodes)
         {
             node.Cluster.JoinSeedNodes([nodes[0].Address]);
-            if (options.Actors is not null && !NeedsOthers(node.Cluster.Settings))
+            if (options.IsPlain && !nodes.Any(any => NeedsOthers(any.Cluster.Settings)))
             {
-                await Patience.AwaitAssert(() => Assert.Equal(Akka.Cluster.MemberStatus.Up, node.Cluster.SelfMember.Status));
+                await Patience.AwaitAssert(() => Assert.True(
+                    node.Cluster.SelfMember.Status == Akka.Cluster.MemberStatus.Up || HasFailed(), $"{node} has not joined."));
             }
         }
 
-        if (options.Actors is not null)
-        {
-            await PlainActors.AwaitRegions(nodes.Select(node => node.System));
-        }
+        bool HasFailed() => nodes.Any(node => node.Started.IsFaulted);
 
         static bool NeedsOthers(ClusterSettings settings) => settings.MinNrOfMembers > 1 || !settings.MinNrOfMembersOfRole.IsEmpty;
     }
@@ -69,16 +60,52 @@ internal static class NodeStart
     /// </summary>
     public static async Task Crash(SpecNode.Boot boot)
     {
-        await boot.System.Terminate();
+        await (boot.Application?.Crash(() => Kill(boot.System)) ?? Kill(boot.System));
         boot.Lab?.Dispose();
         boot.Folder.Dispose();
     }
 
     public static AkkaAddress AddressOf(ActorSystem system) => ((ExtendedActorSystem)system).Provider.DefaultAddress;
 
+    private static ActorSystemSetup SetupOf(SpecOptions options, NodeConfig config, NodeFolder folder, SpecStores? stores)
+    {
+        if (stores is not null)
+        {
+            return ActorSystemSetup.Create(new JournalAccess(stores, config.Id));
+        }
+
+        if (options.Store != StoreKind.Sqlite)
+        {
+            return ActorSystemSetup.Create();
+        }
+
+        SqliteStore.Check(folder.Path, new JournalOwner(config.LabId, config.Name), folder.Incarnation);
+        return ActorSystemSetup.Create(SqliteStore.Setup(folder.Path));
+    }
+
+    /// <summary>
+    /// With Akka's settings, both <c>Terminate</c> and the end of the cluster's actors run the coordinated shutdown. That runs only once,
+    /// so beginning it at its last phase skips the leave and the application's tasks.
+    /// </summary>
+    private static Task Kill(ActorSystem system)
+    {
+        if (!system.WhenTerminated.IsCompleted)
+        {
+            _ = CoordinatedShutdown.Get(system).Run(new SpecCrash(), CoordinatedShutdown.PhaseActorSystemTerminate);
+            ((ExtendedActorSystem)system).Guardian.Stop();
+        }
+
+        return system.WhenTerminated;
+    }
+
+    private sealed class SpecCrash : CoordinatedShutdown.Reason
+    {
+        public override int ExitCode => 1;
+    }
+
     /// <summary>
     /// Akka's test kit, without an implicit sender: that is kept in the thread, and a spec has many nodes on each thread.
     /// Nobody disposes of it, as that would take down the system its own way.
     /// </summary>
-    private sealed class Kit(ActorSystem system, ITestOutputHelper output) : TestKit(system, output), INoImplicitSender;
+    private sealed class Kit(ActorSystem system, ITestOutputHelper output) : XunitTestKit(system, output), INoImplicitSender;
 }

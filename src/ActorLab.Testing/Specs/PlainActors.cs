@@ -5,63 +5,91 @@ using Akka.Cluster.Tools.PublishSubscribe;
 using Akka.Cluster.Tools.Singleton;
 using Akka.Configuration;
 using Akka.DistributedData;
+using Akka.Event;
+using Akka.TestKit;
 
 namespace ActorLab.Testing;
 
-/// <summary>What the nodes of a spec with <see cref="SpecOptions.Actors"/> have in place of the lab's narrow set-up for roles.</summary>
+/// <summary>
+/// The settings of nodes with plain actors or an application. They are Akka's own and not the lab's, so that what fails in production
+/// fails in a spec. A spec shortens waits, and supplies addresses, stores and a log. <c>PlainSettingsSpecs</c> lists each key that differs.
+/// </summary>
 internal static class PlainActors
 {
-    /// <summary>Akka's own serializers and dispatchers, a resolver with short times, and stores that all nodes share.</summary>
-    public static Config Hocon => ConfigurationFactory.ParseString("""
+    /// <summary>The failure detector keeps Akka's acceptable pause, because heartbeats come late on a busy machine.</summary>
+    private const string Waits = """
+        akka.remote {
+          retry-gate-closed-for = 200ms
+          dot-netty.tcp.connection-timeout = 3s
+        }
+        akka.cluster {
+          seed-node-timeout = 2s
+          retry-unsuccessful-join-after = 300ms
+          periodic-tasks-initial-delay = 100ms
+          gossip-interval = 100ms
+          leader-actions-interval = 100ms
+          unreachable-nodes-reaper-interval = 100ms
+          failure-detector { heartbeat-interval = 100ms, expected-response-after = 100ms }
+          split-brain-resolver.stable-after = 2s
+
+          # Together these wait 15 s for a hand-over, as Akka's do.
+          singleton { hand-over-retry-interval = 300ms, min-number-of-hand-over-retries = 50 }
+          singleton-proxy.singleton-identification-interval = 100ms
+          sharding { retry-interval = 300ms, rebalance-interval = 1s, handoff-timeout = 10s }
+          distributed-data { gossip-interval = 200ms, notify-subscribers-interval = 50ms }
+        }
+        akka.persistence.journal.spec.circuit-breaker.reset-timeout = 1s
+        """;
+
+    /// <summary>What an application would choose for itself, and the serializer of the probes by which a spec sees its links.</summary>
+    private static readonly string Basics = $$"""
         akka {
-          remote.untrusted-mode = off
+          actor.provider = cluster
+          stdout-loglevel = OFF
+          loggers = ["{{typeof(SilentListener).AssemblyQualifiedName}}"]
+          persistence.journal.plugin = akka.persistence.journal.spec
+          persistence.journal.spec.class = "ActorLab.Testing.SpecJournal, ActorLab.Testing"
+
+          actor.serializers.actorlab-wire = "ActorLab.Cluster.WireSerializer, ActorLab.Cluster"
+          actor.serialization-bindings { "ActorLab.Cluster.LinkProbe+Ping, ActorLab.Cluster" = actorlab-wire }
 
           # Akka can open two connections to an address that it has quarantined. If a connection serves both directions, the restarted
-          # node may then read one while its peer writes to the other, and the quick resolver below would down it again.
+          # node may then read one while its peer writes to the other, and a resolver with a short wait would down it again.
           remote.use-passive-connections = off
+        }
+        actorlab.links.probe-each = 100ms
+        """;
 
-          actor.default-dispatcher.executor = default-executor
-          actor.serializers {
-            json = "Akka.Serialization.NewtonSoftJsonSerializer, Akka"
-            bytes = "Akka.Serialization.ByteArraySerializer, Akka"
-            proto = "Akka.Remote.Serialization.ProtobufSerializer, Akka.Remote"
-            daemon-create = "Akka.Remote.Serialization.DaemonMsgCreateSerializer, Akka.Remote"
-            akka-persistence-message = "Akka.Persistence.Serialization.PersistenceMessageSerializer, Akka.Persistence"
-            akka-persistence-snapshot = "Akka.Persistence.Serialization.PersistenceSnapshotSerializer, Akka.Persistence"
-            akka-replicated-data = "Akka.DistributedData.Serialization.ReplicatedDataSerializer, Akka.DistributedData"
-            akka-data-replication = "Akka.DistributedData.Serialization.ReplicatorMessageSerializer, Akka.DistributedData"
-          }
-          coordinated-shutdown.phases {
-            cluster-sharding-shutdown-region.timeout = 10s
-            cluster-leave.timeout = 5s
-            cluster-exiting.timeout = 10s
-          }
-          cluster {
-            downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
-            split-brain-resolver.stable-after = 2s
-            failure-detector.acceptable-heartbeat-pause = 3s
-            singleton.hand-over-retry-interval = 300ms
-            singleton.min-number-of-hand-over-retries = 50
-            singleton-proxy.singleton-identification-interval = 100ms
-          }
-          persistence {
-            journal.plugin = akka.persistence.journal.spec
-            journal.spec.class = "ActorLab.Testing.SpecJournal, ActorLab.Testing"
-            journal.spec.circuit-breaker.reset-timeout = 1s
-            snapshot-store.plugin = akka.persistence.snapshot-store.local
+    /// <summary>All that an application's own settings override.</summary>
+    public static Config[] Defaults =>
+    [
+        Waits,
+        Basics,
+        LabHocon.Defaults().GetValue("actorlab").AtKey("actorlab"),
+
+        // The serializers of these modules must be known before their first message arrives.
+        ClusterSharding.DefaultConfig(),
+        Akka.Persistence.Persistence.DefaultConfig(),
+        ClusterSingleton.DefaultConfig(),
+        DistributedData.DefaultConfig(),
+        DistributedPubSub.DefaultConfig(),
+    ];
+
+    /// <summary>A port on loopback, behind the adapter that cuts links. This overrides an application's settings.</summary>
+    public static Config Network(int port) => $$"""
+        akka.remote {
+          enabled-transports = [akka.remote.dot-netty.tcp]
+          dot-netty.tcp {
+            hostname = "127.0.0.1"
+            public-hostname = "127.0.0.1"
+            port = {{port}}
+            public-port = 0
+            enable-ssl = off
+            applied-adapters = [trttl]
           }
         }
-        """);
-
-    /// <summary>The defaults of Akka's modules, whose serializers must be known before their first message arrives.</summary>
-    public static Config Modules => ClusterSharding.DefaultConfig()
-        .WithFallback(Akka.Persistence.Persistence.DefaultConfig())
-        .WithFallback(ClusterSingleton.DefaultConfig())
-        .WithFallback(DistributedData.DefaultConfig())
-        .WithFallback(DistributedPubSub.DefaultConfig());
-
-    public static Config SnapshotsIn(string folder) =>
-        LabHocon.FromPairs([new("akka.persistence.snapshot-store.local.dir", LabHocon.Quote(folder))]);
+        akka.cluster.seed-nodes = []
+        """;
 
     /// <summary>Until all regions have registered, the first would get every shard, and a fault on another node would hit none.</summary>
     public static async Task AwaitRegions(IEnumerable<ActorSystem> systems)
@@ -76,6 +104,14 @@ internal static class PlainActors
                 var known = await regions.First().Ask<CurrentRegions>(GetCurrentRegions.Instance, TimeSpan.FromSeconds(1));
                 Assert.True(known.Regions.Count >= regions.Count(), $"Not all regions of {regions.Key} have registered.");
             });
+        }
+    }
+
+    /// <summary>Serves <c>EventFilter</c>. It prints nothing, because the node's test kit writes the log to the test's output.</summary>
+    private sealed class SilentListener : TestEventListener
+    {
+        protected override void Print(LogEvent logEvent)
+        {
         }
     }
 }

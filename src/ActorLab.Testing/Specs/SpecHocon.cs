@@ -1,10 +1,11 @@
 using ActorLab.Cluster;
+using ActorLab.Core;
 using Akka.Configuration;
 using Akka.Persistence.Sql;
 
 namespace ActorLab.Testing;
 
-/// <summary>The HOCON of spec nodes: the lab's own, tuned for many short-lived nodes in one process.</summary>
+/// <summary>The HOCON of spec nodes: the lab's own for an algorithm, and Akka's for plain actors, both with short waits.</summary>
 public static class SpecHocon
 {
     /// <summary>
@@ -54,28 +55,60 @@ public static class SpecHocon
         }
         """;
 
-    /// <summary>The configuration of one node.</summary>
-    /// <param name="port">Its remoting port; 0 for any free one.</param>
+    /// <summary>The configuration that all nodes have in common.</summary>
+    /// <param name="port">A node's remoting port; 0 for any free one.</param>
     /// <param name="options">The spec's options.</param>
-    public static Config For(int port, SpecOptions options)
+    public static Config For(int port, SpecOptions options) => For(port, options, node: null, stores: null, application: null);
+
+    /// <summary>The whole configuration of one node.</summary>
+    internal static Config For(int port, SpecOptions options, NodeId? node, SpecStores? stores, Config? application)
     {
-        Config[] layers =
+        var own = Merge(
         [
             LabHocon.FromPairs(options.Settings),
+            .. node is { } name ? OfNode(options, name) : [],
             options.Config,
             options.IsScripted ? "akka.test.single-expect-default = 20s" : Config.Empty,
-            options.Actors is null ? Config.Empty : PlainActors.Hocon,
-            LabHocon.FromPairs(new Dictionary<string, string>
-            {
-                ["akka.remote.dot-netty.tcp.port"] = $"{port}",
-                ["akka.persistence.journal.plugin"] = NodeSystem.JournalPlugin(options.Store),
-                ["akka.persistence.snapshot-store.plugin"] = NodeSystem.SnapshotPlugin(options.Store),
-            }),
-            Quick,
-            LabHocon.Defaults(),
-            options.Actors is null ? Config.Empty : PlainActors.Modules,
+        ]);
+        if (!options.IsPlain)
+        {
+            return Merge([own, .. OfLab(port, options.Store)]);
+        }
+
+        return Merge(
+        [
+            "akka.coordinated-shutdown.exit-clr = off", // The process is the test runner's.
+            stores?.Folders(own),
+            own,
+            PlainActors.Network(port),
+            .. application is null ? [] : ApplicationSettings.Confine(application, stores!),
+            .. PlainActors.Defaults,
             SqlPersistence.DefaultConfiguration,
-        ];
-        return layers.Where(layer => !layer.IsEmpty).Aggregate((upper, lower) => upper.WithFallback(lower));
+        ]);
     }
+
+    private static Config?[] OfNode(SpecOptions options, NodeId node) =>
+    [
+        options.ClusterRoles.TryGetValue(node, out var roles)
+            ? $"akka.cluster.roles = [{string.Join(", ", roles.Select(LabHocon.Quote))}]"
+            : Config.Empty,
+        options.NodeConfig.GetValueOrDefault(node),
+    ];
+
+    private static Config[] OfLab(int port, StoreKind store) =>
+    [
+        LabHocon.FromPairs(new Dictionary<string, string>
+        {
+            ["akka.remote.dot-netty.tcp.port"] = $"{port}",
+            ["akka.persistence.journal.plugin"] = NodeSystem.JournalPlugin(store),
+            ["akka.persistence.snapshot-store.plugin"] = NodeSystem.SnapshotPlugin(store),
+        }),
+        Quick,
+        LabHocon.Defaults(),
+        SqlPersistence.DefaultConfiguration,
+    ];
+
+    /// <summary>The strongest layer comes first.</summary>
+    private static Config Merge(Config?[] layers) => layers.OfType<Config>().Where(layer => !layer.IsEmpty)
+        .DefaultIfEmpty(Config.Empty).Aggregate((upper, lower) => upper.WithFallback(lower));
 }

@@ -1,6 +1,7 @@
 using ActorLab.Cluster;
 using ActorLab.Core;
 using Akka.Actor;
+using Akka.Hosting;
 using Akka.TestKit;
 
 namespace ActorLab.Testing;
@@ -8,6 +9,8 @@ namespace ActorLab.Testing;
 /// <summary>One node of a spec: a separate actor system with the same host as a node process.</summary>
 public sealed class SpecNode
 {
+    private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(1);
+
     private readonly LabSpec _spec;
     private Boot? _boot;
 
@@ -38,7 +41,23 @@ public sealed class SpecNode
     /// <summary>Akka's test kit on this node, for probes. It has no implicit sender.</summary>
     public TestKitBase Kit => Present.Kit;
 
+    /// <summary>The actors that the application has registered on this node.</summary>
+    public ActorRegistry ActorRegistry => ActorRegistry.For(System);
+
+    /// <summary>The application's services on this node. After a restart they are new ones.</summary>
+    /// <exception cref="InvalidOperationException">The node is down, or the spec starts no application.</exception>
+    public IServiceProvider ServiceProvider => Present.Application?.Services
+        ?? throw new InvalidOperationException("Only a spec with SpecOptions.ConfigureAkka or ConfigureHost has services.");
+
     internal Barriers? Barriers { get; set; }
+
+    internal IActorRef? TestActorIfUp => _boot?.Kit.TestActor;
+
+    /// <summary>Completes when the node's application and actors have started.</summary>
+    internal Task Started { get; private set; } = Task.CompletedTask;
+
+    /// <summary>Completes when the process of a real node would exit.</summary>
+    internal Task Ended => Present.Application?.Stopped ?? System.WhenTerminated;
 
     /// <summary>Empty while the node is down or starting.</summary>
     internal IEnumerable<HostedRole> Roles => _boot?.Lab?.Roles ?? [];
@@ -84,11 +103,31 @@ public sealed class SpecNode
         var lab = await LabNode.Start(boot.System, setup with { NextIncarnation = boot.Folder.NextIncarnation });
         _boot = boot with { Lab = lab };
         await lab.Settled.WaitAsync(Patience.Usual);
-        if (actors is not null)
+        if (boot.Application is not null)
+        {
+            Started = StartApplication(boot.Application);
+        }
+        else if (actors is not null)
         {
             await actors(boot.System).WaitAsync(Patience.Usual);
         }
+
+        async Task StartApplication(SpecApplication application)
+        {
+            await application.Start();
+            await (actors?.Invoke(boot.System) ?? Task.CompletedTask);
+        }
     }
+
+    internal async Task AwaitStarted()
+    {
+        await Started.WaitAsync(StartLimit).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await (Started.IsCompleted ? Started : throw new SpecFailure($"The application on {Name} did not start within a minute."));
+    }
+
+    /// <summary>Stops the application, or runs the coordinated shutdown.</summary>
+    internal Task Leave() =>
+        Present.Application?.Stop() ?? CoordinatedShutdown.Get(System).Run(CoordinatedShutdown.ClrExitReason.Instance);
 
     internal Boot End()
     {
@@ -101,5 +140,7 @@ public sealed class SpecNode
     internal sealed record Boot(ActorSystem System, NodeFolder Folder, TestKitBase Kit)
     {
         public LabNode? Lab { get; init; }
+
+        public SpecApplication? Application { get; init; }
     }
 }

@@ -3,6 +3,8 @@ using ActorLab.Core;
 using ActorLab.Lab;
 using Akka.Actor;
 using Akka.Configuration;
+using Akka.Hosting;
+using Microsoft.Extensions.Hosting;
 
 namespace ActorLab.Testing;
 
@@ -27,13 +29,47 @@ public sealed record SpecOptions
     public Seq<NodeId> NodeNames { get; init; }
 
     /// <summary>
-    /// Starts plain actors on a node, each time it starts and before it joins. The nodes then have Akka's serializers, a split-brain
-    /// resolver, and a journal and a snapshot store that they share. They join in order, so the first is the oldest.
+    /// Starts plain actors on a node, each time it starts and before it joins. The nodes then have Akka's own settings with shorter
+    /// waits, and share a journal and a snapshot store that begin empty. They join in order, so the first is the oldest.
     /// </summary>
     public Func<ActorSystem, Task>? Actors { get; init; }
 
-    /// <summary>HOCON for all nodes. It overrides all but <see cref="Settings"/>.</summary>
+    /// <summary>
+    /// The application's own Akka.Hosting code, which runs each time a node starts. The nodes are like those of <see cref="Actors"/>,
+    /// but with the application's settings. The spec replaces its addresses, seed nodes and stores. The services have the
+    /// node's <see cref="NodeId"/>.
+    /// </summary>
+    public Action<AkkaConfigurationBuilder, IServiceProvider>? ConfigureAkka { get; init; }
+
+    /// <summary>
+    /// Adds the application's services and configuration to the empty host of a node, each time it starts. It may call <c>AddAkka</c>
+    /// itself, in place of <see cref="ConfigureAkka"/> or before it.
+    /// </summary>
+    public Action<IHostApplicationBuilder, NodeId>? ConfigureHost { get; init; }
+
+    /// <summary>HOCON for all nodes. It overrides an application's settings and the spec's defaults.</summary>
     public Config Config { get; init; } = Config.Empty;
+
+    /// <summary>HOCON for single nodes, as in <c>NodeConfig = { [n1] = "shop.currency = EUR" }</c>. It overrides <see cref="Config"/>.</summary>
+    public Dictionary<NodeId, Config> NodeConfig { get; init; } = [];
+
+    /// <summary>The cluster roles of nodes, as in <c>ClusterRoles = { [n1] = ["front"] }</c>. Other nodes keep those of their settings.</summary>
+    public Dictionary<NodeId, string[]> ClusterRoles { get; init; } = [];
+
+    /// <summary>Whether the spec joins the nodes, at its start and after a restart. If not, the scripts do, as in Akka's specs.</summary>
+    public bool FormsCluster { get; init; } = true;
+
+    /// <summary>Whether a script's <c>Tell</c> has the node's test actor as its sender, as in Akka's specs.</summary>
+    public bool ImplicitSender { get; init; }
+
+    internal bool HasApplication => ConfigureAkka is not null || ConfigureHost is not null;
+
+    /// <summary>
+    /// Whether the nodes have Akka's settings and not the lab's. A spec that names neither an algorithm nor actors is a lab without
+    /// roles, unless it has one of the options of Akka's specs.
+    /// </summary>
+    internal bool IsPlain => Actors is not null || HasApplication
+        || (!HasAlgorithm && (!FormsCluster || ImplicitSender || NodeConfig.Count > 0 || ClusterRoles.Count > 0));
 
     internal SpecSubject? Subject { get; private init; }
 
@@ -41,6 +77,8 @@ public sealed record SpecOptions
     internal bool IsScripted { get; init; }
 
     internal Seq<NodeId> NamesInOrder => NodeNames.IsEmpty ? [.. NodeId.Range(Nodes)] : NodeNames;
+
+    private bool HasAlgorithm => Scenario is not null || Subject is not null;
 
     /// <summary>The options to run an algorithm as a lab does, with disks that survive a crash.</summary>
     /// <param name="algorithm">The algorithm.</param>
@@ -56,15 +94,25 @@ public sealed record SpecOptions
         return new() { Subject = subject, Nodes = subject.Form.Test.Nodes, NodeNames = [.. subject.Nodes], Store = StoreKind.Sqlite };
     }
 
+    /// <exception cref="InvalidOperationException">The options contradict each other.</exception>
+    internal void Validate()
+    {
+        if (HasAlgorithm && IsPlain)
+        {
+            throw new InvalidOperationException("A spec runs an algorithm's roles or plain actors, but not both.");
+        }
+
+        if (NodeConfig.Keys.Concat(ClusterRoles.Keys).Except(NamesInOrder).ToList() is [var unknown, ..])
+        {
+            var names = string.Join(", ", NamesInOrder);
+            throw new InvalidOperationException($"NodeConfig or ClusterRoles names {unknown}, but the nodes of this spec are {names}.");
+        }
+    }
+
     internal ScenarioSetup Build(Set<NodeId> names)
     {
         var scenario = Scenario?.Invoke(names)
             ?? Subject?.Form.For(new ScenarioRequest([.. names], Subject.Parameters, new HoconSettings(SpecHocon.For(0, this))));
-        if (scenario is not null && Actors is not null)
-        {
-            throw new InvalidOperationException("A spec runs an algorithm's roles or SpecOptions.Actors, but not both.");
-        }
-
         return new ScenarioSetup(scenario ?? new Scenario { Name = "bare", Placements = [] })
         {
             Started = (Subject?.Form as ScenarioEntry)?.Started,

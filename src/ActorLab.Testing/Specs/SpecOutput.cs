@@ -51,6 +51,14 @@ internal sealed partial class SpecOutput(ITestOutputHelper output)
 
         public void WriteLine(string format, params object[] args) => WriteLine(string.Format(format, args));
 
+#if XUNIT3
+        public string Output => "";
+
+        public void Write(string message) => WriteLine(message);
+
+        public void Write(string format, params object[] args) => WriteLine(format, args);
+
+#endif
         [GeneratedRegex(@"\[[^]]*\]\[Thread \d+\]")]
         private static partial Regex TimeAndThread { get; }
     }

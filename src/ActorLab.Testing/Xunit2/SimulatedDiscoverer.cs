@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Reflection;
 using Xunit.Sdk;
 
 namespace ActorLab.Testing;
@@ -10,7 +9,7 @@ internal sealed class SimulatedDiscoverer(IMessageSink diagnostics) : IXunitTest
     public IEnumerable<IXunitTestCase> Discover(
         ITestFrameworkDiscoveryOptions discoveryOptions, ITestMethod testMethod, IAttributeInfo factAttribute)
     {
-        if (!AppContext.TryGetSwitch("ActorLab.IsSimulated", out _))
+        if (!SimulatedTests.IsInSimulation)
         {
             return [new SimulatedCase(diagnostics, discoveryOptions, testMethod)];
         }
@@ -60,12 +59,5 @@ internal sealed class SimulatedCase : XunitTestCase
         return new RunSummary { Total = 1, Failed = failed, Time = seconds };
     }
 
-    private async Task<string> Simulate()
-    {
-        var method = Method.ToRuntimeMethod();
-        var runs = method.GetCustomAttribute<SimulatedFactAttribute>()?.Runs ?? method.GetCustomAttribute<SimulatedTheoryAttribute>()!.Runs;
-        var result = await LabTest.SimulateTest(TestMethod.TestClass.Class.ToRuntimeType(), method.Name, runs).ConfigureAwait(false);
-        result.RequireHolds();
-        return result.Output;
-    }
+    private Task<string> Simulate() => SimulatedTests.Run(TestMethod.TestClass.Class.ToRuntimeType(), Method.ToRuntimeMethod());
 }

@@ -1,0 +1,48 @@
+using System.Collections.Immutable;
+using ActorLab.BrowserCluster;
+using Akka.Actor;
+using Akka.Persistence;
+using Akka.Persistence.Journal;
+
+namespace ActorLab.Testing;
+
+/// <summary>One node's journal plug-in over the events in <see cref="SpecStores"/>.</summary>
+internal sealed class SpecJournal : AsyncWriteJournal
+{
+    private readonly ActorSystem _system = Context.System;
+    private readonly JournalAccess _access = JournalAccess.Of(Context.System);
+
+    /// <summary>Akka names a journal's actor after its plug-in id.</summary>
+    private readonly SharedDatabase _events = JournalAccess.Of(Context.System).Stores.JournalOf(Context.Self.Path.Name);
+
+    public override Task ReplayMessagesAsync(
+        IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max,
+        Action<IPersistentRepresentation> recoveryCallback)
+    {
+        _events.ReadEvents(_system, persistenceId, fromSequenceNr, toSequenceNr, max).ForEach(recoveryCallback);
+        return Task.CompletedTask;
+    }
+
+    public override Task<long> ReadHighestSequenceNrAsync(string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
+    {
+        _access.Connect();
+        return Task.FromResult(_events.Of(persistenceId).HighestNumber);
+    }
+
+    protected override Task<IImmutableList<Exception>> WriteMessagesAsync(
+        IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken) =>
+        _access.Write(_system, () => Append(messages), cancellationToken);
+
+    protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken)
+    {
+        _access.Connect();
+        _events.DeleteEvents(persistenceId, toSequenceNr);
+        return Task.CompletedTask;
+    }
+
+    private Task<IImmutableList<Exception>> Append(IEnumerable<AtomicWrite> messages)
+    {
+        _events.AppendEvents(_system, messages);
+        return Task.FromResult<IImmutableList<Exception>>(null!); // No write is rejected.
+    }
+}

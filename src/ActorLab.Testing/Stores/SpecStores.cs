@@ -1,0 +1,58 @@
+using System.Collections.Concurrent;
+using ActorLab.BrowserCluster;
+using ActorLab.Cluster;
+using ActorLab.Core;
+using Akka.Configuration;
+using Microsoft.Data.Sqlite;
+
+namespace ActorLab.Testing;
+
+/// <summary>
+/// What the plain actors of one spec store. It begins empty, outlives the nodes, and ends with the spec. All nodes share the journals
+/// and the snapshots. Events are in memory, except those of an application with Akka.Persistence.Sql, whose queries need a database.
+/// </summary>
+/// <param name="folder">The spec's temporary folder.</param>
+internal sealed class SpecStores(string folder)
+{
+    private const string SnapshotFolder = "akka.persistence.snapshot-store.local.dir";
+
+    private readonly ConcurrentDictionary<string, SharedDatabase> _journals = [];
+    private readonly Dictionary<string, string> _databases = [];
+
+    /// <summary>The fault on each node's way to the journals.</summary>
+    public ConcurrentDictionary<NodeId, JournalTrouble> Troubles { get; } = [];
+
+    /// <summary>The events of the journal that has this plug-in id.</summary>
+    public SharedDatabase JournalOf(string plugin) => _journals.GetOrAdd(plugin, _ => new SharedDatabase());
+
+    /// <summary>Returns the connection string of the SQLite database that takes the place of one of the application's.</summary>
+    public string DatabaseFor(string connection)
+    {
+        lock (_databases)
+        {
+            if (!_databases.TryGetValue(connection, out var replacement))
+            {
+                var file = Path.Combine(folder, $".events-{_databases.Count + 1}.db");
+                replacement = _databases[connection] = new SqliteConnectionStringBuilder { DataSource = file }.ConnectionString;
+
+                // With a write-ahead log, the nodes' reads do not wait for each other's writes.
+                using var database = new SqliteConnection(replacement);
+                database.Open();
+                using var command = new SqliteCommand("pragma journal_mode = wal", database);
+                command.ExecuteNonQuery();
+            }
+
+            return replacement;
+        }
+    }
+
+    /// <summary>The settings that keep a node's files in the spec's folder.</summary>
+    /// <param name="own">The spec's own settings. An absolute path among them is the user's choice, and stays.</param>
+    public Config Folders(Config own)
+    {
+        var folders = new Dictionary<string, string> { [SnapshotFolder] = Path.Combine(folder, ".snapshots") };
+        return LabHocon.FromPairs(folders
+            .Where(setting => !Path.IsPathRooted(own.GetString(setting.Key, "")))
+            .Select(setting => KeyValuePair.Create(setting.Key, LabHocon.Quote(setting.Value))));
+    }
+}
