@@ -1,0 +1,35 @@
+using System.Runtime.CompilerServices;
+using Xunit.v3;
+
+namespace ActorLab.Testing;
+
+/// <summary>
+/// Takes the place of xunit 3's <c>[Fact]</c>. Under <c>dotnet test</c> and in an editor, the test then runs in virtual time under many
+/// schedules, as with <c>lab simulate --tests</c>. It fails unless it is stable, and its message says why.
+/// </summary>
+/// <param name="runs">How many schedules.</param>
+/// <param name="sourceFilePath">The compiler supplies it.</param>
+/// <param name="sourceLineNumber">The compiler supplies it.</param>
+[AttributeUsage(AttributeTargets.Method)]
+[XunitTestCaseDiscoverer(typeof(SimulatedDiscoverer))]
+public sealed class SimulatedFactAttribute(
+    int runs = 100, [CallerFilePath] string? sourceFilePath = null, [CallerLineNumber] int sourceLineNumber = -1)
+    : FactAttribute(sourceFilePath, sourceLineNumber)
+{
+    /// <summary>How many schedules.</summary>
+    public int Runs => runs;
+}
+
+/// <summary>Like <see cref="SimulatedFactAttribute"/>, for a <c>[Theory]</c>. All rows are one test in the editor's list.</summary>
+/// <param name="runs">How many schedules each row gets.</param>
+/// <param name="sourceFilePath">The compiler supplies it.</param>
+/// <param name="sourceLineNumber">The compiler supplies it.</param>
+[AttributeUsage(AttributeTargets.Method)]
+[XunitTestCaseDiscoverer(typeof(SimulatedDiscoverer))]
+public sealed class SimulatedTheoryAttribute(
+    int runs = 100, [CallerFilePath] string? sourceFilePath = null, [CallerLineNumber] int sourceLineNumber = -1)
+    : TheoryAttribute(sourceFilePath, sourceLineNumber)
+{
+    /// <summary>How many schedules each row gets.</summary>
+    public int Runs => runs;
+}
