@@ -58,7 +58,7 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     [JsonIgnore]
     public string? Compiler { get; init; }
 
-    /// <summary>Built programs in the place of <see cref="Apps"/>, while <c>lab describe</c> tries them; otherwise null.</summary>
+    /// <summary>The built programs of <see cref="Apps"/>, while <c>lab describe</c> tries them; otherwise null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Agent.ProgramManifest>? Draft { get; init; }
 

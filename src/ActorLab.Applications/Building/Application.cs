@@ -62,7 +62,8 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
         Lab.Secrets.Keep(GivenSecrets.Of(request));
         var programs = new List<ProgramManifest>(request.Draft ?? []);
         (string Library, AppManifest Manifest)? described = null;
-        foreach (var (path, type, count, roles) in request.Apps.Select(Split))
+        var toBuild = request.Draft is null ? request.Apps : [];
+        foreach (var (path, type, count, roles) in toBuild.Select(Split))
         {
             var building = request.Subject switch
             {

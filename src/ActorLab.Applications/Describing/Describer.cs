@@ -110,7 +110,8 @@ internal sealed class Describer(AppRequest request, Action<string> remark, Cance
     private async Task<Survey> Survey(Draft draft)
     {
         var programs = draft.Groups.ConvertAll(group => group.ToManifest());
-        var drafted = draft.RequestFor() with { UsesRedis = draft.UsesRedis, Draft = programs };
+        string[] projects = [.. draft.Groups.Select(group => group.Project)];
+        var drafted = draft.RequestFor(projects) with { UsesRedis = draft.UsesRedis, Draft = programs };
         using var launcher = await WorkerLauncher.Prepare(drafted, nodes: null, remark, stopped).ConfigureAwait(false);
         var job = new SurveyJob(HandledMessages.OrdersFor(draft.Groups.Select(group => group.Library)), []);
         for (var restarts = 0; ; restarts++)
