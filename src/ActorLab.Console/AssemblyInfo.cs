@@ -7,5 +7,6 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("ActorLab.Applications")]
 [assembly: InternalsVisibleTo("ActorLab.Programs")]
 [assembly: InternalsVisibleTo("lab")]
+[assembly: InternalsVisibleTo("pbm")]
 [assembly: InternalsVisibleTo("ActorLab.Playground")]
 [assembly: InternalsVisibleTo("ActorLab.BrowserCluster")]

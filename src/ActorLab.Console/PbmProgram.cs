@@ -29,6 +29,23 @@ public static class PbmProgram
     /// <returns>The exit code: 0 done, 1 failed, 2 bad input.</returns>
     public static async Task<int> Run(IReadOnlyList<string> args, PbmIo io, CancellationToken stopped)
     {
+        try
+        {
+            return await RunSession(args, io, stopped).ConfigureAwait(false);
+        }
+        catch (Exception e) when (e is not IOException)
+        {
+            return Report(args, io, e);
+        }
+    }
+
+    /// <summary>Shows an exception that no command expects.</summary>
+    /// <returns>The exit code.</returns>
+    internal static int Report(IReadOnlyList<string> args, PbmIo io, Exception error) =>
+        PbmSession.End(Renderers.For(io, args.Contains("--json")), UnexpectedError.Report("pbm", error), ExitCode.Failed);
+
+    private static async Task<int> RunSession(IReadOnlyList<string> args, PbmIo io, CancellationToken stopped)
+    {
         PbmOptions options;
         var tokenPath = "";
         try

@@ -25,6 +25,6 @@ public static class Exercise
         var submission = new Submission(found, roleAt);
         return Lab.Lab.With([submission.ToAlgorithm()], () => arguments is [GradeWorker.Name, var file, var time]
             ? GradeWorker.Run(new Grader(submission, GivenSwitches.TimeOf("--time", time), LiveScenarios.NewTester), file)
-            : LabCommandLine.Run(arguments, System.Console.Error));
+            : LabCommandLine.RunAsProgram(arguments));
     }
 }

@@ -19,7 +19,7 @@ public static class Lab
     /// <returns>The exit code: 0 when it was done, 1 when it failed, 2 when it made no sense; some commands have more.</returns>
     /// <exception cref="InvalidOperationException">Something of the lab was used before: a process has one list of algorithms.</exception>
     public static Task<int> Run(string[] arguments, Seq<Algorithm> algorithms) =>
-        With(algorithms, () => LabCommandLine.Run(arguments, System.Console.Error));
+        With(algorithms, () => LabCommandLine.RunAsProgram(arguments));
 
     /// <summary>Makes these the algorithms of this process, and then runs a command.</summary>
     internal static Task<int> With(Seq<Algorithm> algorithms, Func<Task<int>> command)

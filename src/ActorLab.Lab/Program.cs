@@ -3,4 +3,4 @@ using ActorLab.Lab;
 ActorLab.Console.ConsoleEncoding.UseUtf8();
 
 // Lab.Run(args, Classics.All) does the same, but builds every algorithm first, also for commands that need none.
-return await LabCommandLine.Run(args, Console.Error);
+return await LabCommandLine.RunAsProgram(args);

@@ -166,7 +166,9 @@ public sealed class ConsoleHost(
         {
             // A handler's bug must not take the host down, and the user must see that it is one.
             failed?.Invoke(call, e);
-            return (ExitCode.Failed, $"{name} failed inside the lab ({e.GetType().Name}: {e.Message}). The lab's log has the details.");
+            return (ExitCode.Failed, failed is null
+                ? UnexpectedError.Report(name, e)
+                : $"{name} failed inside the lab ({e.GetType().Name}: {e.Message}), and its stack trace is in the lab's log.");
         }
     }
 

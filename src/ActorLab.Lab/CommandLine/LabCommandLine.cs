@@ -114,6 +114,34 @@ public static class LabCommandLine
         {
             return Fail(error, $"Permission denied: {e.Message}", badInput);
         }
+        catch (Exception e) when (arguments is not [WorkerMain.Name])
+        {
+            return Report(arguments, error, e);
+        }
+    }
+
+    /// <summary>Like <see cref="Run"/>, for a process that does nothing else.</summary>
+    internal static Task<int> RunAsProgram(IReadOnlyList<string> arguments)
+    {
+        // A worker tells its exceptions to the lab that has started it.
+        if (arguments is not [WorkerMain.Name])
+        {
+            UnexpectedError.EndProcessWith(thrown => Report(arguments, System.Console.Error, thrown));
+        }
+
+        return Run(arguments, System.Console.Error);
+    }
+
+    /// <summary>A bug of the lab says nothing about the user's code, so it must not look like a violation.</summary>
+    private static int Report(IReadOnlyList<string> arguments, TextWriter error, Exception thrown)
+    {
+        var command = arguments is [var first, ..] && Commands.ContainsKey(first) ? $"lab {first}" : "lab";
+        return Fail(error, UnexpectedError.Report(command, thrown, Secrets.Hide), arguments switch
+        {
+            [MaelstromCommand.Name, ..] => MaelstromCommand.Aborted,
+            ["up" or "join" or "node" or "down" or "status" or "play" or "learn" or PbmCommand.Name, ..] => ExitCode.Failed,
+            _ => ExitCode.Undecided,
+        });
     }
 
     /// <summary>Building all algorithms takes a while. <c>up</c> names them only in its help.</summary>

@@ -10,9 +10,9 @@ namespace ActorLab.Lab;
 internal static class MaelstromCommand
 {
     public const string Name = "maelstrom";
-    public const int BadArguments = 254;
+    public const int BadArguments = 254, Aborted = 255;
 
-    private const int Unknown = 2, Aborted = 255;
+    private const int Unknown = 2;
 
     public static Command Build()
     {
