@@ -53,6 +53,17 @@ public sealed class Routes : ClusterApp
     }
 }
 
+/// <summary>Always fails, after notes have gone through routers that were already running.</summary>
+public sealed class Routers : ClusterApp
+{
+    public Routers()
+    {
+        Nodes<Clerk>(1);
+        Operation("tour", (node, _) => Tour.RunningRouters(node.System));
+        Finally("it is wrong", (_, _) => Task.FromResult<string?>("It is."));
+    }
+}
+
 /// <summary>Always fails, with its secrets everywhere.</summary>
 public sealed class Spills : ClusterApp
 {

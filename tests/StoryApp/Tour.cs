@@ -59,6 +59,31 @@ public static class Tour
         return 0;
     }
 
+    /// <summary>A router that is still starting queues a message, and another actor routes it. A running one routes it at once.</summary>
+    public static async Task<int> RunningRouters(ActorSystem system)
+    {
+        if (AppContext.GetData("toured") is not null)
+        {
+            return 0;
+        }
+
+        AppContext.SetData("toured", true);
+        var clerks = Props.Create<Clerk>();
+        var pool = system.ActorOf(clerks.WithRouter(new RoundRobinPool(2)), "pool");
+        var hashing = system.ActorOf(clerks.WithRouter(new ConsistentHashingPool(2)), "hashing");
+        var group = system.ActorOf(new RoundRobinGroup("/user/clerk").Props(), "group");
+        var scatter = system.ActorOf(new ScatterGatherFirstCompletedGroup(["/user/clerk"], Limit).Props(), "scatter");
+        var chopping = system.ActorOf(clerks.WithRouter(new TailChoppingPool(1, Limit, Limit)), "chopping");
+        await Task.Delay(100);
+        await pool.Ask(new Note("pool"), Limit);
+        await pool.Ask(new Akka.Routing.Broadcast(new Note("to both")), Limit);
+        await hashing.Ask(new ConsistentHashableEnvelope(new Note("hashing"), 1), Limit);
+        await group.Ask(new Note("group"), Limit);
+        await scatter.Ask(new Note("scatter"), Limit);
+        await chopping.Ask(new Note("chopping"), Limit);
+        return 0;
+    }
+
     private static async Task Routers(ActorSystem system)
     {
         var clerks = Props.Create<Clerk>();

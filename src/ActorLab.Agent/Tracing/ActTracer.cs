@@ -45,6 +45,9 @@ internal sealed class ActTracer : IProbeListener
             case (AkkaProbes.Tell, [IActorRef to, { } message, var sender]):
                 Tells(to, message, sender as IActorRef);
                 break;
+            case (AkkaProbes.RouteeSends or AkkaProbes.RouteeAsks, [Akka.Routing.Routee, { } message, _]):
+                _messages.Routes(message);
+                break;
             case (AkkaProbes.Invoke, [ActorCell cell, Envelope envelope]):
                 _world.Cause = null;
                 Takes(cell, envelope);
@@ -190,7 +193,8 @@ internal sealed class ActTracer : IProbeListener
             && message.GetType().FullName != AkkaInternals.RemoteMessage.TypeName)
         {
             var own = TracedMessages.Unwrap(message);
-            var sending = actor is not null || cell is null ? Sending(actor, to, message, sender) : PassedOn(cell, to, own, sender);
+            var sending = _messages.TakeRouted(own)
+                ?? (actor is not null || cell is null ? Sending(actor, to, message, sender) : PassedOn(cell, to, own, sender));
             if (sending is not null)
             {
                 _messages.Passes(sending, own, sender, to);
@@ -222,12 +226,9 @@ internal sealed class ActTracer : IProbeListener
 
         var stack = new StackTrace(fNeedFileInfo: true);
         var code = Caller.LinesIn(stack, IsUsers).FirstOrDefault();
-
-        // A router has no mailbox: it tells its routees on the thread of the code that has told it.
-        var routed = IsWithin("Akka.Routing", stack) ? _messages.SendingOf(message) : code is null ? _messages.Relayed(message) : null;
-        if (routed is not null)
+        if (code is null && _messages.Relayed(message) is { } relayed)
         {
-            return routed;
+            return relayed;
         }
 
         if (!isUsers && (code is null || IsWithin("Akka.Streams", stack)))

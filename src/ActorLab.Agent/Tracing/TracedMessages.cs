@@ -25,6 +25,9 @@ internal sealed class TracedMessages(RemoteMessages remote, ActLog log, Func<Typ
     /// <summary>What each of the <see cref="Carriers"/> is dealing with.</summary>
     private readonly List<(ActorCell Carrier, Act Sending)> _inHand = [];
 
+    /// <summary>The message that a router is about to tell a routee.</summary>
+    private object? _routed;
+
     /// <summary>Null until a message has been told.</summary>
     public (object Message, Act Sending)? LastSent { get; private set; }
 
@@ -57,6 +60,24 @@ internal sealed class TracedMessages(RemoteMessages remote, ActLog log, Func<Typ
 
     /// <returns>Null if no code of the user's has sent it.</returns>
     public Act? SendingOf(object message) => _told.FindLast(one => ReferenceEquals(one.Message, message)).Sending;
+
+    /// <summary>
+    /// A router has no mailbox: it tells its routees on the thread of the code that has told it. The stack does not show that, because
+    /// optimized code drops the router's frames.
+    /// </summary>
+    public void Routes(object message) => _routed = Unwrap(message);
+
+    /// <summary>The sending of a message that is being told, if it is a router that tells it; otherwise null.</summary>
+    public Act? TakeRouted(object message)
+    {
+        if (!ReferenceEquals(_routed, message))
+        {
+            return null;
+        }
+
+        _routed = null;
+        return SendingOf(message);
+    }
 
     /// <summary>The sending of an answer that has last gone to a promise of Akka's, such as a router's; otherwise null.</summary>
     public Act? Relayed(object message) =>

@@ -38,6 +38,16 @@ public sealed class StorySpecs : IDisposable
     }
 
     [Fact]
+    public async Task A_message_to_a_running_router_is_sent_once_and_arrives()
+    {
+        var story = await _here.Lab(1, ["simulate", "--app", $"{Apps.Stories}#Routers", .. Short, "--threads=1"]);
+        var lines = story.Split('\n');
+        Assert.Equal(6, lines.Count(line => line.Contains("code on n1 asks", StringComparison.Ordinal)));
+        Assert.Equal(7, lines.Count(line => line.Contains(" gets Note", StringComparison.Ordinal)));
+        Assert.DoesNotMatch("got no further|EmptyActor|asks Clerk", story);
+    }
+
+    [Fact]
     [Trait("Tier", "Weekly")]
     public async Task Equal_questions_from_two_nodes_get_their_own_answers()
     {
