@@ -8,7 +8,7 @@ namespace StoreApp;
 /// <summary>It throws if a store does not give back what was written. Its arguments pick what else it does.</summary>
 public sealed class Program : ClusterApp
 {
-    private const string Clustered = """
+    public const string Clustered = """
         akka.actor.provider = cluster
         akka.remote.dot-netty.tcp { hostname = 127.0.0.1, port = 4053 }
         akka.cluster.seed-node-timeout = 1s
@@ -27,6 +27,12 @@ public sealed class Program : ClusterApp
 
     private static async Task Main(string[] args)
     {
+        if (args is ["durable"])
+        {
+            await Durable.Run();
+            return;
+        }
+
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel => kestrel.ListenLocalhost(7443, one => one.UseHttps()));
         var web = builder.Build();

@@ -17,6 +17,9 @@ internal static class AkkaInternals
     /// <summary>The name of the one child of a shard that is not an entity. It is not a member, so it cannot be looked up.</summary>
     public const string RememberedEntitiesActor = "RememberEntitiesStore";
 
+    /// <summary>The name that a replicator gives to the actor of its durable store.</summary>
+    public const string DurableStoreActor = "durableStore";
+
     private const string Data = "Akka.DistributedData";
     private const string Sharding = "Akka.Cluster.Sharding";
     private const string InstanceField = "<Instance>k__BackingField";

@@ -3,8 +3,11 @@ using ActorLab.Seeded;
 namespace ActorLab.Agent;
 
 /// <summary>The lab's databases in a simulation: SQLite in memory, until the end of the run.</summary>
-internal sealed class InMemoryStores(string folder, string node) : LabStores(folder, node)
+internal sealed class InMemoryStores : LabStores
 {
+    public InMemoryStores(string folder, string node)
+        : base(folder, node) => IsSimulated = true;
+
     /// <summary>A database in memory lives while any connection to it is open, so each run's has a name of its own.</summary>
     protected override LabDatabase Create(string name)
     {

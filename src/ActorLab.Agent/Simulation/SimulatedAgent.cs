@@ -11,7 +11,7 @@ namespace ActorLab.Agent;
 internal sealed class SimulatedAgent : NodeAgent
 {
     public SimulatedAgent(AgentChannel channel, AgentConfig config)
-        : base(config, LabStores.InOwnPostgres(config) ?? new InMemoryStores(config.Folder, config.Node))
+        : base(config, LabStores.InOwnPostgres(config, isSimulated: true) ?? new InMemoryStores(config.Folder, config.Node))
     {
         var routes = new AgentRoutes(this);
         var dice = new Dice((ulong)Random.Shared.NextInt64());

@@ -85,6 +85,11 @@ internal static class SimulationEntry
         channel.Process.LocalState = new TestProcess(channel, new InMemoryStores(channel.Folder, channel.Process.Name) { IsOfTest = true });
         LabStores.Find = () => ((TestProcess)World.Current.Process.LocalState!).Stores;
         AkkaInjection.GuardPersistence();
+        if (Context.Has("Akka.DistributedData"))
+        {
+            AkkaInjection.GuardDurableData();
+        }
+
         if (hasAkka && channel.Test is TestTask.ListAll)
         {
             await WarmUpAkka().ConfigureAwait(false);

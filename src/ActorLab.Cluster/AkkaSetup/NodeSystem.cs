@@ -37,7 +37,30 @@ public static class NodeSystem
         ["akka.loggers"] = $"[{LabHocon.Quote(NodeLogger.TypeName)}]",
         ["akka.persistence.journal.plugin"] = JournalPlugin(config.Store),
         ["akka.persistence.snapshot-store.plugin"] = SnapshotPlugin(config.Store),
-    }).WithFallback(Database(config)).WithFallback(WithTransport(LabHocon.Load(config.Settings, config.Hocon)));
+    }).WithFallback(Database(config)).WithFallback(WithDurableStore(
+        WithTransport(LabHocon.Load(config.Settings, config.Hocon)), Path.Combine(Path.GetFullPath(config.DataDir), "durable")));
+
+    /// <summary>Keeps durable keys and remembered entities in a <see cref="FileDurableStore"/>, in place of Akka's LMDB store.</summary>
+    /// <param name="hocon">A node's settings. If they name a store of the user's own, that stays.</param>
+    /// <param name="folder">A folder that no other node uses.</param>
+    internal static Config WithDurableStore(Config hocon, string folder)
+    {
+        var pairs = new Dictionary<string, string>();
+        var store = "";
+
+        // Sharding takes what it lacks from the first section.
+        foreach (var section in (string[])["akka.cluster.distributed-data.durable", "akka.cluster.sharding.distributed-data.durable"])
+        {
+            store = hocon.GetString($"{section}.store-actor-class", store);
+            if (store.Length == 0 || store.StartsWith("Akka.DistributedData.LightningDB.", StringComparison.Ordinal))
+            {
+                pairs[$"{section}.store-actor-class"] = LabHocon.Quote($"{typeof(FileDurableStore)}, ActorLab.Cluster");
+                pairs[$"{section}.lmdb.dir"] = LabHocon.Quote(folder);
+            }
+        }
+
+        return LabHocon.FromPairs(pairs).WithFallback(hocon);
+    }
 
     /// <summary>DotNetty shuts a node down when an outgoing TLS handshake fails, as it does when the peer is killed at that moment.</summary>
     private static Config WithTransport(Config hocon) => HasTls(hocon)

@@ -30,6 +30,9 @@ internal static class AkkaInjection
         GuardPersistence();
     }
 
+    /// <summary>Guards the durable stores of a test. Those of a node are guarded by <see cref="LabProvider"/>.</summary>
+    public static void GuardDurableData() => AkkaSettings.Redirect(ProviderSelection.Cluster.Instance, typeof(TestClusterProvider));
+
     public static void GuardPersistence()
     {
         if (AssemblyFallback.Has("Akka.Persistence"))

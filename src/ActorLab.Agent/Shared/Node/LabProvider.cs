@@ -1,6 +1,5 @@
 using Akka.Actor;
 using Akka.Actor.Internal;
-using Akka.Cluster;
 using Akka.Event;
 using Akka.Remote;
 using Akka.Remote.Transport;
@@ -12,7 +11,7 @@ namespace ActorLab.Agent;
 /// listens or starts an actor, whether Akka.Hosting builds it or <c>ActorSystem.Create</c>.
 /// </summary>
 internal sealed class LabProvider(string systemName, Settings settings, EventStream eventStream)
-    : ClusterActorRefProvider(
+    : GuardedClusterProvider(
         systemName, NodeAgent.Current.Systems.Configure(systemName, settings, ProviderSelection.Cluster.Instance), eventStream)
 {
     public override void Init(ActorSystemImpl system)

@@ -37,6 +37,14 @@ internal static class AkkaSettings
         }
     }
 
+    /// <summary>Like <see cref="Select"/> for the cluster provider, but it turns on nothing that only a node needs.</summary>
+    public static Settings KeepCluster(Settings settings)
+    {
+        AkkaInternals.Provider.Set(settings, ProviderSelection.Cluster.Instance);
+        AkkaInternals.HasCluster.Set(settings, true);
+        return settings;
+    }
+
     /// <summary>Gives the setup to every actor system that is created without one.</summary>
     public static void AddToEmptySetup(Setup setup) =>
         AkkaInternals.Setups.Set(ActorSystemSetup.Empty, ImmutableDictionary<Type, Setup>.Empty.Add(setup.GetType(), setup));

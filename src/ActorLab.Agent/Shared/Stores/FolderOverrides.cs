@@ -7,8 +7,6 @@ namespace ActorLab.Agent;
 /// <param name="isNode">Whether this is the actor system that the lab knows as the node.</param>
 internal sealed class FolderOverrides(LabStores stores, bool isNode)
 {
-    private const string Lmdb = "Akka.DistributedData.LightningDB.LmdbDurableStore, Akka.DistributedData.LightningDB";
-
     /// <summary>These have defaults, so they write even if the program's settings do not mention them.</summary>
     private static readonly Dictionary<string, string> Usual = new()
     {
@@ -23,16 +21,6 @@ internal sealed class FolderOverrides(LabStores stores, bool isNode)
         foreach (var path in Usual.Keys.Union(durable))
         {
             hocon.Set($"{path}.dir", FolderFor(path, hocon.Own.GetString($"{path}.dir", "")));
-        }
-
-        foreach (var (path, section) in hocon.Sections())
-        {
-            if (TextAt(section, "store-actor-class") is { Length: > 0 } own and not Lmdb && !stores.KeepsJournal)
-            {
-                hocon.Set($"{path}.store-actor-class", Lmdb);
-                hocon.Set($"{path}.lmdb.dir", FolderFor($"{path}.lmdb", path));
-                Say(path, "LMDB in the node's folder", own.Split(',')[0]);
-            }
         }
 
         if (!stores.IsOfTest && (AssemblyFallback.Has("Akka.Persistence") || AssemblyFallback.Has("Akka.DistributedData")))

@@ -20,11 +20,19 @@ internal class LabStores(string folder, string node)
 
     public string Node => node;
 
+    /// <summary>
+    /// Where this node keeps durable keys. All simulated hosts share <see cref="Folder"/>, and it never loses a write. Any other path leads
+    /// to the host's own disk, which a loss of power strikes and a replaced host loses.
+    /// </summary>
+    public string DurableFolder => Path.Combine(IsSimulated ? $"{folder}.own" : folder, node, "durable");
+
     /// <summary>The lab's PostgreSQL and <see cref="AgentConfig.Schema"/>; null for SQLite.</summary>
     public (string Connection, string Schema)? Postgres { get; init; }
 
     /// <summary>The <see cref="PostgresAddress"/> of a server that has nothing but this run's data; null if there is none.</summary>
     public string? OwnServer { get; private init; }
+
+    public bool IsSimulated { get; init; }
 
     public bool KeepsJournal { get; init; }
 
@@ -37,9 +45,10 @@ internal class LabStores(string folder, string node)
     public LabDatabase Tables => Named("stores", StoreTables.Create);
 
     /// <returns>Null unless this process has the lab's own PostgreSQL.</returns>
-    public static LabStores? InOwnPostgres(AgentConfig config) => PostgresAddress.OfProcess is not { } address ? null
+    public static LabStores? InOwnPostgres(AgentConfig config, bool isSimulated) => PostgresAddress.OfProcess is not { } address ? null
         : new(config.Folder, config.Node)
         {
+            IsSimulated = isSimulated,
             OwnServer = address,
             Postgres = (PostgresAddress.ConnectionTo(address, "actorlab"), Schema: ""),
             KeepsJournal = config.KeepsJournal,
