@@ -5,7 +5,7 @@ using ActorLab.Specs.Seeded;
 
 namespace ActorLab.Specs.Released;
 
-/// <summary>What users of versions 0.2.0 to 0.4.0 have of their applications, tests and lessons.</summary>
+/// <summary>What users of versions 0.2.0 to 0.5.0 have of their applications, tests and lessons.</summary>
 [Trait("Tier", "CI")]
 public sealed class ReleasedAppSpecs
 {
@@ -39,6 +39,13 @@ public sealed class ReleasedAppSpecs
     {
         using var place = new Workplace();
         await RunExpected("ac84e4e3", place);
+    }
+
+    [Fact]
+    public async Task Lessons_with_the_keywords_of_the_playground_come_true()
+    {
+        using var place = new Workplace();
+        await RunExpected("6b8edf5c", place);
     }
 
     private static async Task RunExpected(string release, Workplace place)

@@ -81,6 +81,20 @@ public sealed class ReleasedLabSpecs
     public Task A_folder_of_Spanner_and_its_peers_has_all_its_data() =>
         HasDataAndCommands(Path.Combine(Released, "ac84e4e3", "data", "three"), Read("ac84e4e3", "data", "three.json"));
 
+    [Fact]
+    public async Task The_bank_has_its_balances_and_its_last_ticket()
+    {
+        var wanted = Read("6b8edf5c", "data", "bank.json");
+        await using var lab = await Open(Path.Combine(Released, "6b8edf5c", "data", "bank"), wanted);
+        foreach (var (command, patterns) in wanted["says"]!.AsObject())
+        {
+            // The first answer counts: asking again would take further tickets, until the number is high enough.
+            var (exit, said) = (ExitCode.Failed, "");
+            await lab.Until(async () => ((exit, said) = await lab.Pbm(command)).exit == ExitCode.Success, LabProcess.StartLimit, command);
+            Assert.All(patterns!.AsArray(), pattern => Assert.Matches($"(?m){pattern}", said));
+        }
+    }
+
     private static async Task HasDataAndCommands(string folder, JsonNode wanted)
     {
         await using var lab = await Open(folder, wanted);
@@ -92,7 +106,7 @@ public sealed class ReleasedLabSpecs
                 LabProcess.StartLimit, $"{command} says {patterns!.ToJsonString()}");
         }
 
-        foreach (var release in new[] { "7a98b9e", "c8ecc64b", "81c5328f", "ac84e4e3" })
+        foreach (var release in new[] { "7a98b9e", "c8ecc64b", "81c5328f", "ac84e4e3", "6b8edf5c" })
         {
             Assert.Empty(await new ReleasedApi(lab).LostCommands(Read(release, "surface.json")["pbm"]!.AsObject()));
         }

@@ -29,7 +29,14 @@ public sealed class BackgroundServiceSpecs : IDisposable
         Assert.Matches(verdict, await Simulate(exit, job, "--redis"));
 
     [Fact]
-    public async Task A_program_with_SqlClient_repeats() => Assert.Matches("(?s)seed 1: holds.*trace ", await Simulate(0, "sql"));
+    public async Task A_program_with_SqlClient_repeats()
+    {
+        var first = await TraceHash();
+        Assert.NotEmpty(first);
+        Assert.Equal(first, await TraceHash());
+
+        async Task<string> TraceHash() => (string)Workplace.RunsIn(await Simulate(0, "sql", "--json"))[0]["traceHash"]!;
+    }
 
     public void Dispose() => _here.Dispose();
 

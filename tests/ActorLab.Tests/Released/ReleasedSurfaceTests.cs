@@ -41,6 +41,7 @@ public sealed partial class ReleasedSurfaceTests
     [InlineData("c8ecc64b")]
     [InlineData("81c5328f")]
     [InlineData("ac84e4e3")]
+    [InlineData("6b8edf5c")]
     [Trait("Tier", "CI")]
     public async Task Every_command_has_its_options_and_defaults(string folder)
     {
