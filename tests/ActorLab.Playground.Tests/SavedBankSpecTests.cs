@@ -3,6 +3,7 @@ using ActorLab.Applications;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Tests.Architecture;
+using static ActorLab.Lab.XunitVersion;
 
 namespace ActorLab.Tests.Playground;
 
@@ -16,7 +17,7 @@ public sealed class SavedBankSpecTests
     [Fact]
     public void Requests_must_be_answered_while_the_journal_is_a_little_slow()
     {
-        var spec = (Played(BankProperties.Answers, Slow(200)) with { AnswersFrom = 9 * Second }).ToSpec();
+        var spec = (Played(BankProperties.Answers, Slow(200)) with { AnswersFrom = 9 * Second }).ToSpec(Two);
         Assert.Matches("(?s)DelayJournal.*ServeQueue.*HealJournals", spec.Text);
         Assert.Empty(spec.LeftOut);
         Keep(spec, "unanswered", "sharded-entity", "unanswered-request");
@@ -26,14 +27,14 @@ public sealed class SavedBankSpecTests
     [InlineData(700, 9)]
     [InlineData(200, 30)]
     public void No_answer_is_required_that_correct_code_may_not_give(int millis, int fromSecond) => Assert.DoesNotMatch(
-        "ServeQueue", (Played(BankProperties.Writes, Slow(millis)) with { AnswersFrom = fromSecond * Second }).ToSpec().Text);
+        "ServeQueue", (Played(BankProperties.Writes, Slow(millis)) with { AnswersFrom = fromSecond * Second }).ToSpec(Two).Text);
 
     [Fact]
     public void The_partition_of_a_split_brain_lasts_until_a_side_is_downed()
     {
         const string AutoDown = "akka.cluster { downing-provider-class = \"\", auto-down-unreachable-after = 2s }";
         var cut = new FaultAction.Cut(Partition.Split(Nodes, [[Nodes[0]], Nodes.Remove(Nodes[0])]));
-        var spec = (Played(BankProperties.OneInstance, new PlayedStep.Fault(Second, cut)) with { Hocon = AutoDown }).ToSpec();
+        var spec = (Played(BankProperties.OneInstance, new PlayedStep.Fault(Second, cut)) with { Hocon = AutoDown }).ToSpec(Two);
         Assert.Matches("(?s)IsolateAsync.*Members.Count <= 2.*AssertOneInstanceAsync.*RecoverAsync.*AssertOneInstanceAsync", spec.Text);
         Assert.Empty(spec.LeftOut);
         Keep(spec, "split", "sharded-entity");
@@ -44,7 +45,7 @@ public sealed class SavedBankSpecTests
     [InlineData(BankProperties.WholeCluster)]
     public void A_spec_that_cannot_check_what_was_broken_fails(string property)
     {
-        var spec = Played(property, new PlayedStep.LeftOut(0, "a setting")).ToSpec().Text;
+        var spec = Played(property, new PlayedStep.LeftOut(0, "a setting")).ToSpec(Two).Text;
         Assert.Contains($"Assert.Fail(\"The saved run broke {property},", spec, StringComparison.Ordinal);
         Assert.Equal(1, Regex.Count(spec, "Left out: a setting"));
     }
@@ -54,8 +55,8 @@ public sealed class SavedBankSpecTests
     {
         var leave = new PlayedStep.Leaving(Second);
         var end = new PlayedStep.Fault(2 * Second, new FaultAction.Stop(Nodes[0]));
-        Assert.Matches("cluster leave", Assert.Single(Played(BankProperties.Writes, leave).ToSpec().LeftOut));
-        Assert.Empty(Played(BankProperties.Writes, leave, end).ToSpec().LeftOut);
+        Assert.Matches("cluster leave", Assert.Single(Played(BankProperties.Writes, leave).ToSpec(Two).LeftOut));
+        Assert.Empty(Played(BankProperties.Writes, leave, end).ToSpec(Two).LeftOut);
     }
 
     [Fact]

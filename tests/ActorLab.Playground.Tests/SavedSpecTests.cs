@@ -4,6 +4,7 @@ using ActorLab.Algorithms.Raft;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Playground;
+using static ActorLab.Lab.XunitVersion;
 
 namespace ActorLab.Tests.Playground;
 
@@ -30,6 +31,17 @@ public sealed class SavedSpecTests
         Assert.DoesNotMatch("Left out|Delay|Sleep", spec);
     }
 
+    [Theory]
+    [InlineData(null, "ActorLab.Testing", "xunit")]
+    [InlineData("3", "ActorLab.Testing.Xunit3", "xunit.v3")]
+    public void A_spec_is_saved_for_either_xunit(string? version, string kit, string xunit)
+    {
+        var saved = Do(Page.Watch("raft", Alone), "raft put colour blue").Ask("spec", ("xunit", version));
+        Assert.Matches($"(?s)Include=\"{kit}\".*Include=\"{xunit}\"", saved.Object("project").Text($"{saved["name"]}.csproj"));
+        Assert.Contains($"It needs the package {kit} and", saved.Text("text"), StringComparison.Ordinal);
+        Assert.Equal(version is null, saved.Text("text").Contains("Xunit.Abstractions", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void A_step_that_no_spec_can_take_is_named_at_the_top_and_in_its_place()
     {
@@ -46,7 +58,7 @@ public sealed class SavedSpecTests
         var scenario = raft.Families[0].With(default(Map<string, int>));
         var name = RaftLiveness.All[0].Name;
         var verdicts = default(Map<string, RunVerdict>).Set(name, RunVerdict.Broken);
-        var spec = new PlayedRoles(raft, SpecSubject.Of(raft, "check:raft", default), scenario, [], verdicts).ToSpec();
+        var spec = new PlayedRoles(raft, SpecSubject.Of(raft, "check:raft", default), scenario, [], verdicts).ToSpec(Two);
         Assert.Contains($"Assert.Fail(\"The saved run broke {name},", spec.Text, StringComparison.Ordinal);
     }
 
@@ -109,6 +121,7 @@ public sealed class SavedSpecTests
         var files = CodeTests.SourcesOf("own.json");
         var page = CodeTests.Running("own", files).Open(Page.With("""{"name": "mylock:forgetful"}""")).Until(now => now.Broken.Count > 0);
         Assert.Contains("Tell(new Take(), TestActor)", Keep(page, "own", ("kind", "own"), ("files", files)), StringComparison.Ordinal);
+        Keep(page, "own3", ("kind", "own"), ("files", files), ("xunit", "3"));
     }
 
     private static Page ReadAtDeposedLeader(Page page)

@@ -9,7 +9,7 @@ namespace ActorLab.BrowserCluster;
 internal static class ClusterSpec
 {
     /// <param name="run">The run.</param>
-    /// <param name="request">Has the application's <c>files</c>, and the <c>requests</c> that its branch takes.</param>
+    /// <param name="request">Has the application's <c>files</c>, the <c>requests</c> that its branch takes, and <c>xunit</c>.</param>
     public static JsonObject Answer(ClusterRun run, JsonNode request)
     {
         var palettes = run.Commands.Palettes;
@@ -35,10 +35,10 @@ internal static class ClusterSpec
         {
             AnswersFrom = run.Setup.AnswersFrom * 1_000_000L,
         };
-        return RunSpec.ToJson(WithSettings(played, run.Settings).ToSpec(), RunSpec.FilesIn(request));
+        return RunSpec.ToJson(WithSettings(played, run.Settings).ToSpec(RunSpec.XunitIn(request)), RunSpec.FilesIn(request));
     }
 
-    /// <summary>A spec's nodes share one configuration, and have their own addresses. Secrets are masked, as in a link.</summary>
+    /// <summary>A spec's nodes have their own addresses, and none is added later. Secrets are masked, as in a link.</summary>
     private static PlayedBank WithSettings(PlayedBank played, NodeSettings settings)
     {
         if (settings.ForLink is not { } hocon)
@@ -46,11 +46,16 @@ internal static class ClusterSpec
             return played;
         }
 
-        var unfit = settings.Used.Where(setting => setting.Node is not null || setting.Path == SettingRules.SeedNodes)
+        var nodes = NodeId.Range(played.Nodes).Select(node => node.Name).ToList();
+        var unfit = settings.Used.Where(setting => setting.Path == SettingRules.SeedNodes || !nodes.Contains(setting.Node ?? nodes[0]))
             .Select(setting => setting.Key).ToList();
+        var lines = hocon.Split('\n').Where(line => !unfit.Contains(line.Split(" = ")[0]))
+            .ToLookup(line => nodes.Find(node => line.StartsWith($"{node}.", StringComparison.Ordinal)));
         return played with
         {
-            Hocon = string.Join('\n', hocon.Split('\n').Where(line => !unfit.Contains(line.Split(" = ")[0]))),
+            Hocon = string.Join('\n', lines[null]),
+            NodeHocon = nodes.Where(lines.Contains)
+                .ToMap(node => new NodeId(node), node => lines[node].Select(line => line[$"{node}.".Length..]).ToSeq()),
             Steps = [.. unfit.Select(key => new PlayedStep.LeftOut(0, $"the setting {key}")), .. played.Steps],
         };
     }

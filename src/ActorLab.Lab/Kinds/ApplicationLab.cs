@@ -54,7 +54,7 @@ internal sealed class ApplicationLab : AkkaLab
     ];
 
     public override IReadOnlyList<Palette> Palettes() => _app.Application.IsBuiltIn
-        ? new BankSpecCommand(Parts.Folder, _users, Parts.Diary, Parts.Faults, Parts.Survey.Ids.Count)
+        ? new BankSpecCommand(Parts.Folder, _users, _app.Application.Request, Parts.Diary, Parts.Faults, Parts.Survey.Ids.Count)
             .AddTo([.. CommonPalettes, new BankPalette(Bank).Palette])
         : CommonPalettes;
 

@@ -5,7 +5,8 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary><c>live spec</c> for the built-in bank. No library package has its actors, so the project gets their source.</summary>
-internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, FaultDiary diary, FaultPlans plans, int nodes) : SpecCommand(folder)
+internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, AppRequest request, FaultDiary diary, FaultPlans plans, int nodes)
+    : SpecCommand(folder)
 {
     private const string Sources = "bank/";
 
@@ -15,7 +16,7 @@ internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, FaultDiary
     protected override PlayedStep? StepOf(long at, string palette, string command, CommandContext c) =>
         PlayedStep.OfBankCommand(at, palette, command, c);
 
-    protected override Task<(SavedSpec, Dictionary<string, string>)> Write(string? scenario, CancellationToken stopped)
+    protected override Task<(SavedSpec, Dictionary<string, string>)> Write(string? scenario, XunitVersion xunit, CancellationToken stopped)
     {
         if (scenario is not null && scenario != app.Plan.Name)
         {
@@ -27,7 +28,7 @@ internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, FaultDiary
             .Select(line => line.At).ToHashSet();
         IEnumerable<PlayedStep> steps =
         [
-            new PlayedStep.LeftOut(0, "the lab's HOCON: the spec has shorter times, which SpecOptions.Config overrides"),
+            .. GivenSettings().Select(what => new PlayedStep.LeftOut(0, $"{what}, which you can put into SpecOptions.Config")),
             .. Typed,
             .. diary.All().Select(fault => new PlayedStep.Fault(
                 fault.At,
@@ -37,9 +38,16 @@ internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, FaultDiary
         ];
         var broken = app.Verdicts().Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => verdict.Name);
         Seq<string> requests = ["Deposit", "BalanceOf", "TakeTickets", "LastTicket"];
-        var spec = new PlayedBank(nodes, requests, [.. steps.OrderBy(step => step.At)], [.. broken]).ToSpec();
+        var spec = new PlayedBank(nodes, requests, [.. steps.OrderBy(step => step.At)], [.. broken]).ToSpec(xunit);
         return Task.FromResult((spec, spec.ToProject(ReadSources())));
     }
+
+    /// <summary>Their values may be secrets, so a spec only names them. The bank's arguments are its HOCON files.</summary>
+    private IEnumerable<string> GivenSettings() =>
+    [
+        .. request.Arguments.Select(file => $"the HOCON of {Path.GetFileName(file)}"),
+        .. request.Settings.Keys.Select(key => $"the setting {key}"),
+    ];
 
     private static Dictionary<string, string> ReadSources()
     {

@@ -13,7 +13,8 @@ internal sealed class RoleSpecCommand(DataFolder folder, LiveLab live, ScenarioB
     protected override PlayedStep? StepOf(long at, string palette, string command, CommandContext c) =>
         palette == "clocks" ? null : PlayedStep.OfCommand(at, palette, command); // Wrong clocks are among the lab's faults.
 
-    protected override async Task<(SavedSpec, Dictionary<string, string>)> Write(string? scenario, CancellationToken stopped)
+    protected override async Task<(SavedSpec, Dictionary<string, string>)> Write(
+        string? scenario, XunitVersion xunit, CancellationToken stopped)
     {
         var plan = PlanOf(scenario);
         var asked = TraceRing.Now;
@@ -45,7 +46,7 @@ internal sealed class RoleSpecCommand(DataFolder folder, LiveLab live, ScenarioB
             Holder = holder,
             Nodes = nodes,
             Settings = Changed(subject.Form.ShapedBy, hocon(), LabHocon.Defaults()),
-        }.ToSpec();
+        }.ToSpec(xunit);
         return (spec, spec.ToProject(new Dictionary<string, string>(), isClassic ? null : holder!.Module.Assembly.Location));
     }
 

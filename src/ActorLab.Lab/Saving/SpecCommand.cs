@@ -22,6 +22,7 @@ internal abstract class SpecCommand(DataFolder folder)
         [
             Parameter.Text("scenario", "a running scenario; needed if there are several", 100).Optional(),
             Parameter.Flag("print", "print the spec instead, for a test project that you have"),
+            Parameter.Choice("xunit", "the version of xunit to write it for", "2", "3").AsSwitch().Or("2"),
         ],
         Example = "live spec",
         Handler = Save,
@@ -38,7 +39,8 @@ internal abstract class SpecCommand(DataFolder folder)
 
     protected abstract PlayedStep? StepOf(long at, string palette, string command, CommandContext c);
 
-    protected abstract Task<(SavedSpec Spec, Dictionary<string, string> Project)> Write(string? scenario, CancellationToken stopped);
+    protected abstract Task<(SavedSpec Spec, Dictionary<string, string> Project)> Write(
+        string? scenario, XunitVersion xunit, CancellationToken stopped);
 
     /// <summary>A command that fails may have taken effect, but not one that was refused.</summary>
     private Command Noted(Palette palette, Command command) => command with
@@ -67,7 +69,7 @@ internal abstract class SpecCommand(DataFolder folder)
 
     private async Task Save(CommandContext c, CancellationToken stopped)
     {
-        var (spec, project) = await Write(c.TextOrNull("scenario"), stopped).ConfigureAwait(false);
+        var (spec, project) = await Write(c.TextOrNull("scenario"), XunitVersion.Of(c.Text("xunit")), stopped).ConfigureAwait(false);
         if (c.Flag("print"))
         {
             foreach (var line in spec.Text.TrimEnd().Split('\n'))

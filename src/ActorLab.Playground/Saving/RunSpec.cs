@@ -8,7 +8,9 @@ internal static class RunSpec
     /// <param name="run">A watched or a steered run.</param>
     /// <param name="algorithms">Its algorithm.</param>
     /// <param name="holders">By scenario, the type that holds the lab's version of the algorithm.</param>
-    /// <param name="request">If the reader's code runs, it has the <c>kind</c>, the <c>files</c> and the <c>changed</c> paths.</param>
+    /// <param name="request">
+    /// May name a version of <c>xunit</c>. If the reader's code runs, it has the <c>kind</c>, the <c>files</c> and the <c>changed</c> paths.
+    /// </param>
     /// <exception cref="BadInput">No spec can run this, or assert anything about it.</exception>
     public static JsonObject Answer(Run run, AlgorithmSet algorithms, JsonObject holders, JsonNode request)
     {
@@ -25,17 +27,21 @@ internal static class RunSpec
         var played =
             new PlayedRoles(algorithm, subject, scenario, StepsOf(run, subject), verdicts) { Nodes = run.Setup.Cluster?.Nodes ?? 0 };
         var files = FilesIn(request);
+        var xunit = XunitIn(request);
         if (kind == CodeKind.Own)
         {
             played = played with { Catalogue = SpecSources.OwnAlgorithms, Namespace = "Specs" };
-            return ToJson(played.ToSpec(), SpecSources.OfProgram(files));
+            return ToJson(played.ToSpec(xunit), SpecSources.OfProgram(files, xunit));
         }
 
         var holder = Type.GetType(holders.Text(run.Setup.Name.Split(':')[0]), throwOnError: true)!;
         var edited = kind is null ? null : holder.Namespace + SpecSources.Edited;
         played = played with { Holder = Holders.PropertyOf(holder), Namespace = edited };
-        return ToJson(played.ToSpec(), edited is null ? [] : SpecSources.OfClassic(files, request.List("changed").Texts("A path"), edited));
+        var sources = edited is null ? [] : SpecSources.OfClassic(files, request.List("changed").Texts("A path"), edited);
+        return ToJson(played.ToSpec(xunit), sources);
     }
+
+    public static XunitVersion XunitIn(JsonNode request) => XunitVersion.Of(request.TextOrNull("xunit"));
 
     public static Dictionary<string, string> FilesIn(JsonNode request) =>
         request.Object("files").ToDictionary(file => file.Key, file => request.Object("files").Text(file.Key));

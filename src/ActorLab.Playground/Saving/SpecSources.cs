@@ -33,24 +33,27 @@ internal static class SpecSources
     }
 
     /// <summary>A project takes no directives of a single-file program, so those become comments.</summary>
-    public static Dictionary<string, string> OfProgram(Dictionary<string, string> files)
+    public static Dictionary<string, string> OfProgram(Dictionary<string, string> files, XunitVersion xunit)
     {
         var sources = files.ToDictionary(
             file => file.Key, file => WithLines(file.Value, line => line is ['#', ':' or '!', ..] ? $"// {line}" : line));
-        sources["Lab.cs"] = """
+
+        // The program's entry point wins over the test project's. xunit 2 never calls it, and xunit 3 runs its tests through it.
+        var (start, result) = xunit == XunitVersion.Two
+            ? ("static Lab() => typeof(Lab).Assembly.EntryPoint!.Invoke(null, [Array.Empty<string>()]);\n\n    ", "Task.FromResult(0)")
+            : ("", "Xunit.Runner.InProc.SystemConsole.ConsoleRunner.Run(arguments)");
+        sources["Lab.cs"] = $$"""
             using ActorLab.Core;
 
             /// <summary>Takes the place of the lab's command line, so that the spec gets the algorithms of your program.</summary>
             internal static class Lab
             {
-                static Lab() => typeof(Lab).Assembly.EntryPoint!.Invoke(null, [Array.Empty<string>()]);
-
-                public static Seq<Algorithm> Algorithms { get; private set; }
+                {{start}}public static Seq<Algorithm> Algorithms { get; private set; }
 
                 public static Task<int> Run(string[] arguments, Seq<Algorithm> algorithms)
                 {
                     Algorithms = algorithms;
-                    return Task.FromResult(0);
+                    return {{result}};
                 }
             }
 

@@ -65,12 +65,15 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
     /// <summary>From when, in microseconds, the run required an answer to every request; null if it never did.</summary>
     public long? AnswersFrom { get; init; }
 
+    /// <summary>The settings of single nodes, a line each.</summary>
+    public Map<NodeId, Seq<string>> NodeHocon { get; init; }
+
     public bool HasAccounts => Requests.Contains("Deposit") && Requests.Contains("BalanceOf");
 
     public bool HasTickets => Requests.Contains("TakeTickets") && Requests.Contains("LastTicket");
 
     /// <exception cref="BadInput">No spec could assert anything about this application.</exception>
-    public SavedSpec ToSpec()
+    public SavedSpec ToSpec(XunitVersion xunit)
     {
         if (!HasAccounts && !HasTickets)
         {
@@ -80,10 +83,6 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
         var script = new SpecScript(NodeId.Range(Nodes));
         new BankSteps(this, script).Write();
         var steps = script.ToText();
-        var settings = (Hocon ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries)
-            .Select(line => $"\n            {Literals.Quote(line)},");
-        var config = Hocon is null ? ""
-            : $"\n        Config = string.Join('\\n', new string[]\n        {{{string.Concat(settings)}\n        }}),";
         return SavedSpec.Of(Name, script, Broken, ["ActorLab.Bank", "Akka.Actor", "System.Runtime.CompilerServices"], $$"""
             public sealed class {{Name}}(ITestOutputHelper output) : MultiNodeLabSpec(Options, output)
             {
@@ -97,7 +96,7 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
                 private static SpecOptions Options => new()
                 {
                     Nodes = {{Nodes}},
-                    Actors = async system => Branches.Add(system, await Branch.Open(system)),{{config}}
+                    Actors = async system => Branches.Add(system, await Branch.Open(system)),{{Settings(script)}}
                 };
 
                 [Fact]
@@ -110,7 +109,23 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
 
             {{Ledger}}
             }
-            """);
+            """, xunit);
+    }
+
+    /// <summary>An expression for HOCON, with a line of source for each of its lines.</summary>
+    private static string HoconOf(IEnumerable<string> lines, string indent)
+    {
+        var items = string.Concat(lines.Select(line => $"\n{indent}    {Literals.Quote(line)},"));
+        return $"string.Join('\\n', new string[]\n{indent}{{{items}\n{indent}}})";
+    }
+
+    private string Settings(SpecScript script)
+    {
+        const string Indent = "        ";
+        var common = Hocon?.Split('\n', StringSplitOptions.RemoveEmptyEntries) ?? [];
+        var ofNodes = NodeHocon.Select(own => $"\n{Indent}    [{script.Name(own.Key)}] = {HoconOf(own.Value, $"{Indent}    ")},");
+        return (common.Length == 0 ? "" : $"\n{Indent}Config = {HoconOf(common, Indent)},")
+            + (NodeHocon.IsEmpty ? "" : $"\n{Indent}NodeConfig =\n{Indent}{{{string.Concat(ofNodes)}\n{Indent}}},");
     }
 
     private string Queue() => $$"""

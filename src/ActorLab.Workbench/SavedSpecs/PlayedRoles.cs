@@ -40,7 +40,7 @@ internal sealed record PlayedRoles(
         || Scenario.Properties.Any(property => property.Name == name && property is Property.Always or Property.OfHistory))];
 
     /// <exception cref="BadInput">No spec could assert anything about this run.</exception>
-    public SavedSpec ToSpec()
+    public SavedSpec ToSpec(XunitVersion xunit)
     {
         if (Scenario.Timing == Timing.SynchronousRounds)
         {
@@ -75,7 +75,7 @@ internal sealed record PlayedRoles(
             """;
         var scope = Namespace is null ? "" : $"namespace {Namespace};\n\n";
         var remark = literals.NeedsFriendship ? $"// For its internal commands, name the assembly {SavedSpec.Assembly}.\n" : "";
-        return SavedSpec.Of(name, script, Broken, literals.Namespaces, scope + remark + declaration);
+        return SavedSpec.Of(name, script, Broken, literals.Namespaces, scope + remark + declaration, xunit);
     }
 
     private string OptionsWith(Literals literals)

@@ -4,7 +4,8 @@ namespace ActorLab.Lab;
 /// <param name="Name">That of its class.</param>
 /// <param name="Text">Its source file.</param>
 /// <param name="LeftOut">The steps that it cannot express. Its first comment lists them too.</param>
-internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut)
+/// <param name="Xunit">What it is written for.</param>
+internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut, XunitVersion Xunit)
 {
     /// <summary>The name of its project's assembly.</summary>
     public const string Assembly = "ActorLab.Edited";
@@ -15,10 +16,11 @@ internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut)
     /// <param name="broken">The properties that the played run broke.</param>
     /// <param name="namespaces">Those that it imports beside the test kit's.</param>
     /// <param name="declarations">All that follows the imports.</param>
+    /// <param name="xunit">What it is written for.</param>
     public static SavedSpec Of(
-        string name, SpecScript script, IEnumerable<string> broken, IEnumerable<string> namespaces, string declarations)
+        string name, SpecScript script, IEnumerable<string> broken, IEnumerable<string> namespaces, string declarations, XunitVersion xunit)
     {
-        List<string> lines = ["// Saved from a run in ActorLab. It needs the package ActorLab.Testing and xunit 2."];
+        List<string> lines = [$"// Saved from a run in ActorLab. It needs the package {xunit.Kit} and xunit {xunit.Number}."];
         if (string.Join(", ", broken) is not "" and var names)
         {
             lines.Add($"// That run broke: {Literals.Printable(names)}.");
@@ -26,9 +28,9 @@ internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut)
         }
 
         lines.AddRange(script.LeftOut.Select(what => $"// Left out: {what}."));
-        var imports = namespaces.Union(["ActorLab.Testing", "Xunit", "Xunit.Abstractions"]).Order(StringComparer.Ordinal);
+        var imports = namespaces.Union(["ActorLab.Testing", .. xunit.Namespaces]).Order(StringComparer.Ordinal);
         lines.AddRange([.. imports.Select(import => $"using {import};"), "using static ActorLab.Testing.Names;", "", declarations, ""]);
-        return new SavedSpec(name, string.Join('\n', lines), script.LeftOut);
+        return new SavedSpec(name, string.Join('\n', lines), script.LeftOut, xunit);
     }
 
     /// <summary>The files, by path, of a project in which <c>dotnet test</c> runs the spec.</summary>
@@ -43,6 +45,7 @@ internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut)
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
                 <TargetFramework>net10.0</TargetFramework>
+                <OutputType>Exe</OutputType>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <Nullable>annotations</Nullable>
                 <ManagePackageVersionsCentrally>false</ManagePackageVersionsCentrally>
@@ -52,9 +55,9 @@ internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut)
                 <NoWarn>CS7022</NoWarn>
               </PropertyGroup>
               <ItemGroup>
-                <PackageReference Include="ActorLab.Testing" Version="{typeof(SavedSpec).Assembly.GetName().Version!.ToString(3)}" />
+                <PackageReference Include="{Xunit.Kit}" Version="{typeof(SavedSpec).Assembly.GetName().Version!.ToString(3)}" />
                 <PackageReference Include="Microsoft.NET.Test.Sdk" Version="18.11.0" />
-                <PackageReference Include="xunit" Version="2.9.3" />
+                <PackageReference Include="{Xunit.Package}" Version="{Xunit.PackageVersion}" />
                 <PackageReference Include="xunit.runner.visualstudio" Version="3.1.5" />{reference}
               </ItemGroup>
             </Project>

@@ -32,10 +32,10 @@ export const planButton = lab => button("Save fault plan", async () => {
   }
 });
 
-/** @type {(lab: Lab, print: boolean) => Promise<string[]>} The lines that live spec prints for the scenario that is shown. */
-async function askForSpec(lab, print) {
+/** @type {(lab: Lab, xunit: string, print: boolean) => Promise<string[]>} What live spec prints for the scenario that is shown. */
+async function askForSpec(lab, xunit, print) {
   const lines = [];
-  const call = { palette: "live", command: "spec", arguments: { scenario: lab.scenario?.name ?? "", print } };
+  const call = { palette: "live", command: "spec", arguments: { scenario: lab.scenario?.name ?? "", xunit, print } };
   for await (const { line, error } of lab.execute(call)) {
     if (error) throw new Error(error);
     if (line !== undefined) lines.push([line].flat().map(cell => typeof cell === "string" ? cell : cell.text).join(""));
@@ -45,9 +45,9 @@ async function askForSpec(lab, print) {
 
 /** @param {Lab} lab */
 export function specButton(lab) {
-  const opener = button("Save as spec", () => openSpecSheet(async () => {
-    const text = `${(await askForSpec(lab, true)).join("\n")}\n`;
-    const saveProject = async () => (await askForSpec(lab, false)).at(-1) ?? "";
+  const opener = button("Save as spec", () => openSpecSheet(async xunit => {
+    const text = `${(await askForSpec(lab, xunit, true)).join("\n")}\n`;
+    const saveProject = async () => (await askForSpec(lab, xunit, false)).at(-1) ?? "";
     return { name: /^public sealed class (\w+)/m.exec(text)?.[1] ?? "SavedSpec", text, saveProject };
   }));
   lab.frames.add(() => {

@@ -11,8 +11,8 @@ const SECONDS_TO_WRITE = 120;
 /** @type {(backend: Backend, readCode: () => Promise<object>) => Promise<void>} */
 export function openSpec(backend, readCode) {
   backend.pause();
-  return openSpecSheet(async () => {
-    const { name, text, project } = await backend.ask({ ...await readCode(), do: "spec" }, SECONDS_TO_WRITE);
+  return openSpecSheet(async xunit => {
+    const { name, text, project } = await backend.ask({ ...await readCode(), do: "spec", xunit }, SECONDS_TO_WRITE);
     const saveProject = async () => {
       download(`${name}.zip`, zipOf(project));
       return `Unpack ${name}.zip, and run dotnet test in its folder.`;

@@ -49,6 +49,17 @@ public sealed class BankSpecs
 
     [Fact]
     [Trait("Tier", "Weekly")]
+    public async Task A_saved_spec_leaves_out_no_settings_if_none_were_given()
+    {
+        await using var lab = await LabProcess.Start("--run", "akka", "--nodes", "1");
+        var spec = await lab.Succeeds("live spec --print --xunit 3");
+        Assert.DoesNotContain("Left out", spec, StringComparison.Ordinal);
+        Assert.Contains("ActorLab.Testing.Xunit3 and xunit 3", spec, StringComparison.Ordinal);
+        Assert.Equal(2, (await lab.Pbm("live spec --xunit 4")).Exit);
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Auto_down_leaves_two_clusters_and_two_singletons()
     {
         await using var lab = await LabProcess.Start(
@@ -59,5 +70,6 @@ public sealed class BankSpecs
         await lab.Shows("cluster show --node n1", "Count: 1");
         await lab.Succeeds("partition heal");
         await lab.Shows("live verdict", "Whole Cluster +broken");
+        await lab.Shows("live spec --print", "Left out: the setting akka.cluster.auto-down-unreachable-after");
     }
 }

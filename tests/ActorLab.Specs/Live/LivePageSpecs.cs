@@ -41,6 +41,8 @@ public sealed class LivePageSpecs
         var script = await page.Save("Save script");
         await page.Press("Save as spec");
         await page.Shows("dialog pre", "TestConductor.IsolateAsync(");
+        await page.GetByLabel("Write it for").SelectOptionAsync("3");
+        await page.Shows("dialog pre", "ActorLab.Testing.Xunit3 and xunit 3");
         await page.Keyboard.PressAsync("Escape");
 
         await page.Press("Break a mutant");

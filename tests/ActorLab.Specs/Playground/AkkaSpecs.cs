@@ -51,6 +51,8 @@ public sealed class AkkaSpecs
         await page.Press("Save as spec");
         await page.Shows("dialog pre", "TestConductor.IsolateAsync(n1)");
         await page.Shows("dialog pre", "Left out: node add.");
+        await page.GetByLabel("Write it for").SelectOptionAsync("3");
+        await page.Shows("dialog pre", "ActorLab.Testing.Xunit3 and xunit 3");
         await page.Keyboard.PressAsync("Escape");
 
         var hash = await page.TraceHash();

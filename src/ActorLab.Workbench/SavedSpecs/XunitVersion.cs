@@ -1,0 +1,24 @@
+using ActorLab.Console;
+
+namespace ActorLab.Lab;
+
+/// <summary>A major version of xunit, and what a saved spec needs to run on it.</summary>
+/// <param name="Number">2 or 3.</param>
+/// <param name="Kit">The package of the test kit.</param>
+/// <param name="Package">The package of xunit.</param>
+/// <param name="PackageVersion">Its version.</param>
+/// <param name="Namespaces">Those that a spec imports.</param>
+internal sealed record XunitVersion(string Number, string Kit, string Package, string PackageVersion, string[] Namespaces)
+{
+    public static readonly XunitVersion Two = new("2", "ActorLab.Testing", "xunit", "2.9.3", ["Xunit", "Xunit.Abstractions"]);
+    public static readonly XunitVersion Three = new("3", "ActorLab.Testing.Xunit3", "xunit.v3", "3.2.2", ["Xunit"]);
+
+    /// <param name="number">Null for the default, which is 2.</param>
+    /// <exception cref="BadInput">There is no kit for it.</exception>
+    public static XunitVersion Of(string? number) => number switch
+    {
+        null or "2" => Two,
+        "3" => Three,
+        _ => throw new BadInput("A spec can be saved for xunit 2 or xunit 3."),
+    };
+}
