@@ -1,4 +1,3 @@
-using Xunit.Abstractions;
 using static ActorLab.Testing.Names;
 
 namespace Own.Algorithm1.Tests;
