@@ -33,7 +33,8 @@ internal sealed class LinkProbe : ReceiveActor, IWithTimers
     private long _lastTick = Environment.TickCount64;
 
     public LinkProbe(
-        NodeId here, IReadOnlyDictionary<NodeId, AkkaAddress> peers, TimeSpan each, TimeSpan redialAfter, Heard heard, LinkControl links)
+        NodeId here, IReadOnlyDictionary<NodeId, AkkaAddress> peers, TimeSpan each, TimeSpan redialAfter, Heard heard, LinkControl links,
+        bool repairs)
     {
         _each = each;
         _peers = peers;
@@ -52,12 +53,18 @@ internal sealed class LinkProbe : ReceiveActor, IWithTimers
                 probe.Tell(new Ping(here, uid, heard.Hears(peer)), ActorRefs.NoSender);
             }
 
-            Look(Environment.TickCount64);
+            if (repairs)
+            {
+                Look(Environment.TickCount64);
+            }
         });
         Receive<Ping>(probe =>
         {
             heard.From(probe.From);
-            Recognize(probe);
+            if (repairs)
+            {
+                Recognize(probe);
+            }
         });
         ReceiveAny(_ => { }); // damaged probes: the next one comes soon
     }

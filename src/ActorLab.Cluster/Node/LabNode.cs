@@ -43,6 +43,9 @@ public sealed record NodeSetup
 
     /// <summary>Whether the drive of the node's folder has room. Roles that halted for lack of it go on when it has.</summary>
     internal Func<bool> HasRoom { get; init; } = () => true;
+
+    /// <summary>Whether <see cref="LinkProbe"/> drops connections that carry nothing. If not, it only observes, and Akka is on its own.</summary>
+    internal bool RepairsLinks { get; init; } = true;
 }
 
 /// <summary>A recording to be made.</summary>
@@ -147,7 +150,8 @@ public sealed class LabNode : IDisposable
             HasRoom = _setup.HasRoom,
         };
         var (here, peers, each, redialAfter, heard) = (Node, _setup.Peers, _limits.ProbeEach, _limits.RedialAfter, _heard);
-        system.ActorOf(Props.Create(() => new LinkProbe(here, peers, each, redialAfter, heard, links)), LinkProbe.ActorName);
+        var repairs = _setup.RepairsLinks;
+        system.ActorOf(Props.Create(() => new LinkProbe(here, peers, each, redialAfter, heard, links, repairs)), LinkProbe.ActorName);
         await _one.WaitAsync().ConfigureAwait(false);
         try
         {

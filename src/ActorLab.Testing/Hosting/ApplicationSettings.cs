@@ -15,9 +15,15 @@ internal static class ApplicationSettings
         }
         """;
 
+    /// <summary>Without a class, a node gets the lab's durable store.</summary>
+    private const string NoDurableStore = """
+        akka.cluster.distributed-data.durable.store-actor-class = ""
+        akka.cluster.sharding.distributed-data.durable.store-actor-class = ""
+        """;
+
     private const string FreeConsolePort = """petabridge.cmd { host = "127.0.0.1", port = 0 }""";
 
     /// <summary>The application's settings, under the overrides that confine it.</summary>
     public static Config[] Confine(Config application, SpecStores stores) =>
-        [NoDiscovery, FreeConsolePort, new ApplicationStores(application, stores).Overrides(), application];
+        [NoDiscovery, NoDurableStore, FreeConsolePort, new ApplicationStores(application, stores).Overrides(), application];
 }

@@ -286,6 +286,7 @@ public sealed class LabSpec : IAsyncDisposable
         Scenarios = [Setup],
         Peers = _nodes.Values.ToDictionary(peer => peer.Name, peer => peer.Address),
         FaultPlan = _plan,
+        RepairsLinks = !_options.IsPlain,
         EndProcess = () => throw new SpecFailure("A crash point was reached: the role crashes there."),
         Seed = _seed + _nodes.Keys.ToList().IndexOf(node.Name),
     }, _options.Actors);

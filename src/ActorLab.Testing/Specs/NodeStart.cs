@@ -21,7 +21,8 @@ internal static class NodeStart
         var folder = NodeFolder.Open(config);
         try
         {
-            Config Hocon(Config? application) => SpecHocon.For(config.RemotingPort, options, config.Id, stores, application);
+            Config Hocon(Config? application) => NodeSystem.WithDurableStore(
+                SpecHocon.For(config.RemotingPort, options, config.Id, stores, application), Path.Combine(folder.Path, "durable"));
             var application = options.HasApplication
                 ? new SpecApplication(options, config.Id, Hocon, new JournalAccess(stores!, config.Id), output)
                 : null;

@@ -21,6 +21,9 @@ internal static class PlainActors
         akka.remote {
           retry-gate-closed-for = 200ms
           dot-netty.tcp.connection-timeout = 3s
+
+          # The adapter that cuts links hides the end of a connection, so only missing heartbeats show it.
+          transport-failure-detector.acceptable-heartbeat-pause = 20s
         }
         akka.cluster {
           seed-node-timeout = 2s

@@ -78,7 +78,7 @@ public static class SpecHocon
         return Merge(
         [
             "akka.coordinated-shutdown.exit-clr = off", // The process is the test runner's.
-            stores?.Folders(own),
+            stores?.Snapshots(own),
             own,
             PlainActors.Network(port),
             .. application is null ? [] : ApplicationSettings.Confine(application, stores!),

@@ -10,6 +10,7 @@ namespace ActorLab.Testing;
 /// <summary>
 /// What the plain actors of one spec store. It begins empty, outlives the nodes, and ends with the spec. All nodes share the journals
 /// and the snapshots. Events are in memory, except those of an application with Akka.Persistence.Sql, whose queries need a database.
+/// Durable data is not here, but in the folder of each node.
 /// </summary>
 /// <param name="folder">The spec's temporary folder.</param>
 internal sealed class SpecStores(string folder)
@@ -46,13 +47,9 @@ internal sealed class SpecStores(string folder)
         }
     }
 
-    /// <summary>The settings that keep a node's files in the spec's folder.</summary>
+    /// <summary>The setting that keeps snapshots in the spec's folder.</summary>
     /// <param name="own">The spec's own settings. An absolute path among them is the user's choice, and stays.</param>
-    public Config Folders(Config own)
-    {
-        var folders = new Dictionary<string, string> { [SnapshotFolder] = Path.Combine(folder, ".snapshots") };
-        return LabHocon.FromPairs(folders
-            .Where(setting => !Path.IsPathRooted(own.GetString(setting.Key, "")))
-            .Select(setting => KeyValuePair.Create(setting.Key, LabHocon.Quote(setting.Value))));
-    }
+    public Config Snapshots(Config own) => Path.IsPathRooted(own.GetString(SnapshotFolder, ""))
+        ? Config.Empty
+        : $"{SnapshotFolder} = {LabHocon.Quote(Path.Combine(folder, ".snapshots"))}";
 }

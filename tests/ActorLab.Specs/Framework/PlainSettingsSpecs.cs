@@ -33,6 +33,7 @@ public sealed class PlainSettingsSpecs(ITestOutputHelper output)
         "akka.cluster.unreachable-nodes-reaper-interval",
         "akka.remote.dot-netty.tcp.connection-timeout",
         "akka.remote.retry-gate-closed-for",
+        "akka.remote.transport-failure-detector.acceptable-heartbeat-pause",
     ];
 
     private static readonly string[] Others =
@@ -52,6 +53,10 @@ public sealed class PlainSettingsSpecs(ITestOutputHelper output)
         "akka.actor.serializers.actorlab-wire",
 
         // The stores.
+        "akka.cluster.distributed-data.durable.lmdb.dir",
+        "akka.cluster.distributed-data.durable.store-actor-class",
+        "akka.cluster.sharding.distributed-data.durable.lmdb.dir",
+        "akka.cluster.sharding.distributed-data.durable.store-actor-class",
         "akka.persistence.journal.plugin",
         "akka.persistence.journal.spec.circuit-breaker.reset-timeout",
         "akka.persistence.journal.spec.class",

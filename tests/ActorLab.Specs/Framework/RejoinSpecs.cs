@@ -9,10 +9,7 @@ public sealed class RejoinSpecs(ITestOutputHelper output) : MultiNodeLabSpec(Opt
     private static SpecOptions Options => new()
     {
         Actors = _ => Task.CompletedTask,
-        Config = """
-            akka.cluster.min-nr-of-members = 3 # A node stays Joining while another is missing.
-            actorlab.links.redial-after = 1h   # A dead link stays dead.
-            """,
+        Config = "akka.cluster.min-nr-of-members = 3", // A node stays Joining while another is missing.
     };
 
     [Fact(Timeout = LabSpec.Limit)]
