@@ -23,6 +23,7 @@ public sealed class DataWireTests : IDisposable
     {
         ["gcounter"] = GCounter.Empty.Increment(Node, 3),
         ["counter"] = PNCounter.Empty.Increment(Node, 3).Decrement(Other, 1),
+        ["remembered shards"] = GSet<string>.Empty.Add("7"),
         ["set"] = ORSet<string>.Empty.Add(Node, "a").Add(Other, "b"),
         ["set's change"] = ORSet<string>.Empty.ResetDelta().Add(Node, "a").Delta,
         ["set's changes"] = ORSet<string>.Empty.Add(Node, "a").ResetDelta().Add(Other, "b").Remove(Node, "a").Delta,

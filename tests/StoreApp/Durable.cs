@@ -83,7 +83,7 @@ public sealed class AllRestart : ClusterApp
 {
     public AllRestart()
     {
-        var patience = TimeSpan.FromSeconds(40);
+        var patience = TimeSpan.FromSeconds(25);
         Nodes<Program>(2).WithArguments("durable");
         Scenario()
             .Expect("n1", "the entity answers", async node => await Durable.Region(node).Ask<string>("ann", node.Limit) == "ann", patience)

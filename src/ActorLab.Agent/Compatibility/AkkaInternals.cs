@@ -81,7 +81,7 @@ internal static class AkkaInternals
     public static readonly IReadOnlyDictionary<string, AkkaMember> DataParsers = new[]
     {
         "Empty", "ORSet", "ORSetDeltaGroup", "LWWRegister", "GCounter", "PNCounter", "ORMap", "ORMapDeltaGroup", "LWWMap", "ORMultiMap",
-        "ORMultiMapDelta", "VersionVector", "Key",
+        "ORMultiMapDelta", "VersionVector", "Key", "GSet",
     }.ToDictionary(
         message => message,
         message => new AkkaMember(AkkaUse.RoleNodes, Data, $"Serialization.Proto.Msg.{message}", "Parser", "MessageParser`1"));

@@ -35,6 +35,7 @@ internal sealed class CheckedDataSerializer(ExtendedActorSystem system) : Serial
     private static readonly FrozenDictionary<string, MessageParser> Messages = new (string Message, string[] Manifests)[]
     {
         ("Empty", ["A"]),
+        ("GSet", ["B"]), // the shards that sharding remembers
         ("ORSet", ["C", "Ca", "Cr", "Cf"]),
         ("ORSetDeltaGroup", ["Cg"]),
         ("LWWRegister", ["E"]),
@@ -46,7 +47,7 @@ internal sealed class CheckedDataSerializer(ExtendedActorSystem system) : Serial
         ("ORMultiMap", ["K"]),
         ("ORMultiMapDelta", ["Ko"]),
         ("VersionVector", ["L"]),
-        ("Key", ["c", "e", "f", "g", "h", "i", "k"]),
+        ("Key", ["b", "c", "e", "f", "g", "h", "i", "k"]),
     }.SelectMany(one => one.Manifests, (one, manifest) => (manifest, one.Message))
         .ToFrozenDictionary(one => one.manifest, one => ParserOf(one.Message), StringComparer.Ordinal);
 

@@ -20,6 +20,7 @@ public sealed class DurableDataSpecs : IDisposable
         Lab(0, ["simulate", "--app", $"{Apps.Stores}#AllRestart", .. Quick]);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public Task So_they_do_on_processes() => Lab(0, ["test", "--app", $"{Apps.Stores}#AllRestart"]);
 
     [Fact]
@@ -46,7 +47,20 @@ public sealed class DurableDataSpecs : IDisposable
         await lab.UntilNoNodeIsLeft();
 
         await using var next = await LabProcess.StartOn(lab.Folder, bank);
-        await next.Shows("actor hierarchy", "zed");
+        await next.Shows("cluster-sharding show-entities accounts", "zed");
+    }
+
+    [Fact]
+    public async Task So_is_an_entity_of_the_labs_own_nodes()
+    {
+        string[] store = ["--run=tx", "--nodes=2", "--settings", Remember];
+        await using var lab = await LabProcess.Start(store);
+        await lab.Shows("tx run \"write alice 100\"", "ommitted");
+        Assert.Equal(0, await lab.End());
+        await lab.UntilNoNodeIsLeft();
+
+        await using var next = await LabProcess.StartOn(lab.Folder, store);
+        await next.Shows("cluster-sharding show-regions", @"(?m)^entities +n\d +\d+ +[1-9]");
     }
 
     public void Dispose() => _here.Dispose();

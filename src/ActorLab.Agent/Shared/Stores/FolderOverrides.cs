@@ -23,9 +23,9 @@ internal sealed class FolderOverrides(LabStores stores, bool isNode)
             hocon.Set($"{path}.dir", FolderFor(path, hocon.Own.GetString($"{path}.dir", "")));
         }
 
-        if (!stores.IsOfTest && (AssemblyFallback.Has("Akka.Persistence") || AssemblyFallback.Has("Akka.DistributedData")))
+        if (!stores.IsOfTest && AssemblyFallback.Has("Akka.Persistence"))
         {
-            Say("local snapshots and durable data", Path.Combine(stores.Folder, "NODE"));
+            Say("local snapshots", Path.Combine(stores.Folder, "NODE"));
         }
     }
 
