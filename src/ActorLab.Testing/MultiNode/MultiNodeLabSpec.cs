@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using ActorLab.Cluster.Inspection;
 using ActorLab.Core;
 using Akka.Actor;
+using Akka.Actor.Internal;
 using Akka.Hosting;
 
 namespace ActorLab.Testing;
@@ -20,6 +21,7 @@ public abstract partial class MultiNodeLabSpec(SpecOptions options, ITestOutputH
     private static readonly TimeSpan BarrierLimit = TimeSpan.FromMinutes(5);
 
     private readonly AsyncLocal<Script?> _script = new();
+    private readonly ConcurrentDictionary<SpecNode, Script> _scripts = [];
 
     /// <summary>The node that runs this copy of the script.</summary>
     protected NodeId Myself => Current.Node.Name;
@@ -43,7 +45,9 @@ public abstract partial class MultiNodeLabSpec(SpecOptions options, ITestOutputH
     /// <summary>Injects faults. The script of any node may use it.</summary>
     protected LabConductor TestConductor => Current.Conductor;
 
+    /// <summary>A script may hand a function to an actor, which then runs it as a part of the script of the actor's node.</summary>
     private Script Current => _script.Value
+        ?? _scripts.Values.FirstOrDefault(script => script.Node.Owns(InternalCurrentActorCellKeeper.Current?.System))
         ?? throw new InvalidOperationException($"No node runs this code: put it into the script of {nameof(RunOnAllNodesAsync)}.");
 
     /// <summary>Starts a cluster, runs the script on all its nodes concurrently, and stops the cluster.</summary>
@@ -56,7 +60,7 @@ public abstract partial class MultiNodeLabSpec(SpecOptions options, ITestOutputH
         var conductor = new LabConductor(spec, lives);
         await spec.RunOn(spec.Names, node =>
         {
-            _script.Value = new Script(spec, node, conductor, roles);
+            _script.Value = _scripts[node] = new Script(spec, node, conductor, roles);
             return options.ImplicitSender ? new ImplicitSender(node).Run(script) : script();
         });
     }

@@ -23,7 +23,7 @@ internal sealed class SpecLives : IAsyncDisposable
 
     /// <summary>Ends the node that has this system, unless it has been restarted with another.</summary>
     public Task Exit(ActorSystem system) =>
-        InTurn(() => _spec.Nodes.FirstOrDefault(node => node.System == system) is { } owner ? _spec.Crash(owner.Name) : Task.CompletedTask);
+        InTurn(() => _spec.Nodes.FirstOrDefault(node => node.Owns(system)) is { } owner ? _spec.Crash(owner.Name) : Task.CompletedTask);
 
     public Task Start(Set<NodeId> names) => InTurn(async () =>
     {

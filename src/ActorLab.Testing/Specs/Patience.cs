@@ -34,7 +34,8 @@ public static class Patience
             }
             catch (Exception e)
             {
-                if (Stopwatch.GetTimestamp() >= until)
+                // An attempt that has no time left would hide this failure behind a timeout.
+                if (Stopwatch.GetTimestamp() + Ticks(LookEach) >= until)
                 {
                     var seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
                     throw new SpecFailure($"It did not hold within {seconds:F1} s. Last: {e.Message}", e) { Kind = SpecFailure.KindOf(e) };

@@ -95,6 +95,8 @@ public sealed class SpecNode
 
     public override string ToString() => Name.ToString();
 
+    internal bool Owns(ActorSystem? system) => _boot is { } boot && boot.System == system;
+
     internal void Begin(Boot boot) => _boot = boot;
 
     internal async Task Host(NodeSetup setup, Func<ActorSystem, Task>? actors)

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Akka.Actor.Dsl;
 using Akka.Cluster;
 
 namespace ActorLab.Specs;
@@ -50,6 +51,13 @@ public sealed class AkkaStyleSpecs(ITestOutputHelper output) : MultiNodeLabSpec(
             await RunOnAsync(() => TestConductor.RestartAsync(n2), n1);
             await EnterBarrierAsync("restarted");
         }
+    });
+
+    [Fact(Timeout = LabSpec.Limit)]
+    public Task A_function_that_an_actor_runs_knows_its_node() => RunOnAllNodesAsync(async () =>
+    {
+        Sys.ActorOf((actor, _) => actor.ReceiveAny((_, context) => context.Sender.Tell(Myself))).Tell("who?");
+        await ExpectMsgAsync(Myself);
     });
 
     [Fact(Timeout = LabSpec.Limit)]
