@@ -1,11 +1,14 @@
+using System.Reflection;
+using ActorLab.Cluster;
 using Akka.Configuration;
+using Akka.Hosting;
 
 namespace ActorLab.Testing;
 
 /// <summary>Keeps an application inside its spec: off its real stores, its fixed ports and its service discovery.</summary>
 internal static class ApplicationSettings
 {
-    /// <summary>Cluster Bootstrap may still start, but it finds no contact point, and stops when the spec has formed the cluster.</summary>
+    /// <summary>For an application that starts Akka.Management or Cluster Bootstrap by hand. It then finds no contact point.</summary>
     private const string NoDiscovery = """
         akka.discovery { method = config, config.services-path = actorlab.no-services }
         actorlab.no-services { none.endpoints = [] }
@@ -24,6 +27,30 @@ internal static class ApplicationSettings
     private const string FreeConsolePort = """petabridge.cmd { host = "127.0.0.1", port = 0 }""";
 
     /// <summary>The application's settings, under the overrides that confine it.</summary>
-    public static Config[] Confine(Config application, SpecStores stores) =>
-        [NoDiscovery, NoDurableStore, FreeConsolePort, new ApplicationStores(application, stores).Overrides(), application];
+    public static Config[] Confine(Config application, SpecStores stores)
+    {
+        var extensions = application.GetStringList("akka.extensions", []).Where(name => !IsDiscovery(name)).Select(LabHocon.Quote);
+        return
+        [
+            $"akka.extensions = [{string.Join(", ", extensions)}]",
+            NoDiscovery,
+            NoDurableStore,
+            FreeConsolePort,
+            new ApplicationStores(application, stores).Overrides(),
+            application,
+        ];
+    }
+
+    /// <summary>Removes what would win over those overrides, with a real database, address or certificate.</summary>
+    public static void Confine(AkkaConfigurationBuilder akka)
+    {
+        akka.Setups.RemoveWhere(setup => IsDiscovery(setup.GetType().FullName!)
+            || setup.GetType().FullName!.Split('.') is ["Akka", "Remote", ..] or ["Akka", "Persistence", "Sql", ..]);
+
+        // Akka.Hosting adds this list to the settings last, and has no public way to change it.
+        var extensions = typeof(AkkaConfigurationBuilder).GetField("Extensions", BindingFlags.Instance | BindingFlags.NonPublic);
+        (extensions?.GetValue(akka) as List<Type>)?.RemoveAll(type => IsDiscovery(type.FullName!));
+    }
+
+    private static bool IsDiscovery(string type) => type.Trim().Split('.') is ["Akka", "Management" or "Discovery", ..];
 }

@@ -1,6 +1,5 @@
 using ActorLab.Cluster;
 using ActorLab.Core;
-using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -42,7 +41,7 @@ internal sealed class SpecApplication
         {
             var akka = (AkkaConfigurationBuilder)own(services);
             options.ConfigureAkka?.Invoke(akka, services);
-            akka.Setups.RemoveWhere(ReachesOutside);
+            ApplicationSettings.Confine(akka);
             return akka.AddSetup(journals).AddHocon(hocon(akka.Configuration.GetOrElse(Config.Empty)), HoconAddMode.Prepend);
         });
 
@@ -92,10 +91,6 @@ internal sealed class SpecApplication
 
         static bool IsAkkaBuilder(ServiceDescriptor service) => service.ServiceType == typeof(AkkaConfigurationBuilder);
     }
-
-    /// <summary>Such a setup would win over the spec's settings, with a real database, address or certificate.</summary>
-    private static bool ReachesOutside(Setup setup) =>
-        setup.GetType().FullName!.Split('.') is ["Akka", "Management" or "Discovery" or "Remote", ..] or ["Akka", "Persistence", "Sql", ..];
 
     private void BeginToStop()
     {

@@ -3,6 +3,8 @@ using Akka;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Hosting;
+using Akka.Cluster.Tools.PublishSubscribe;
+using Akka.Discovery;
 using Akka.Hosting;
 using Akka.Remote.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -34,6 +36,18 @@ public sealed class HostedLifeSpecs(ITestOutputHelper output)
             ConfigureAkka = (akka, _) => akka.WithActors((system, _) => system.ActorOf(Props.Empty, "no/name")),
         };
         await Assert.ThrowsAsync<InvalidActorNameException>(() => LabSpec.Start(output, options));
+    }
+
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task Discovery_is_not_started_but_other_extensions_are()
+    {
+        await using var spec = await LabSpec.Start(output, new SpecOptions
+        {
+            Nodes = 1,
+            ConfigureAkka = (akka, _) => akka.WithExtensions(typeof(DiscoveryProvider), typeof(DistributedPubSubExtensionProvider)),
+        });
+        Assert.False(spec[n1].System.HasExtension<Discovery>());
+        Assert.True(spec[n1].System.HasExtension<DistributedPubSub>());
     }
 
     /// <summary>It calls <c>AddAkka</c> itself, and its start waits for the cluster.</summary>
