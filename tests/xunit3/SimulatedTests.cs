@@ -7,7 +7,8 @@ public sealed class SimulatedTests
     [SimulatedTheory(runs: 3)]
     [InlineData(1)]
     [InlineData(2)]
-    public Task Each_row_runs_in_virtual_time(int tens) => Task.Delay(TimeSpan.FromMinutes(10 * tens), TestContext.Current.CancellationToken);
+    public Task Each_row_runs_in_virtual_time(int tens) =>
+        Task.Delay(TimeSpan.FromMinutes(10 * tens), TestContext.Current.CancellationToken);
 
     [SimulatedFact(runs: 30)]
     public async Task A_race_fails()

@@ -9,7 +9,7 @@ internal static class RunSpec
     /// <param name="algorithms">Its algorithm.</param>
     /// <param name="holders">By scenario, the type that holds the lab's version of the algorithm.</param>
     /// <param name="request">
-    /// May name a version of <c>xunit</c>. If the reader's code runs, it has the <c>kind</c>, the <c>files</c> and the <c>changed</c> paths.
+    /// May name <c>xunit</c>. If the reader's code runs, it has the <c>kind</c>, the <c>files</c> and the <c>changed</c> paths.
     /// </param>
     /// <exception cref="BadInput">No spec can run this, or assert anything about it.</exception>
     public static JsonObject Answer(Run run, AlgorithmSet algorithms, JsonObject holders, JsonNode request)

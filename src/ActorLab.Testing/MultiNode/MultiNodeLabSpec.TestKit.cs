@@ -32,7 +32,7 @@ public abstract partial class MultiNodeLabSpec
     protected static Task AwaitConditionAsync(Func<bool> condition, TimeSpan? max = null) =>
         AwaitAssertAsync(() => Assert.True(condition(), "The condition is false."), max);
 
-    /// <summary>Runs steps that must end in this time. Each wait inside them that has no limit of its own gets the time that is left.</summary>
+    /// <summary>Runs steps that must end in this time. A wait inside them that has no limit gets the time that is left.</summary>
     /// <exception cref="SpecFailure">They took longer.</exception>
     protected static async Task WithinAsync(TimeSpan max, Func<Task> action)
     {

@@ -50,10 +50,10 @@ public sealed record SpecOptions
     /// <summary>HOCON for all nodes. It overrides an application's settings and the spec's defaults.</summary>
     public Config Config { get; init; } = Config.Empty;
 
-    /// <summary>HOCON for single nodes, as in <c>NodeConfig = { [n1] = "shop.currency = EUR" }</c>. It overrides <see cref="Config"/>.</summary>
+    /// <summary>HOCON for single nodes, as in <c>{ [n1] = "shop.currency = EUR" }</c>. It overrides <see cref="Config"/>.</summary>
     public Dictionary<NodeId, Config> NodeConfig { get; init; } = [];
 
-    /// <summary>The cluster roles of nodes, as in <c>ClusterRoles = { [n1] = ["front"] }</c>. Other nodes keep those of their settings.</summary>
+    /// <summary>The cluster roles of nodes, as in <c>{ [n1] = ["front"] }</c>. Other nodes keep those of their settings.</summary>
     public Dictionary<NodeId, string[]> ClusterRoles { get; init; } = [];
 
     /// <summary>Whether the spec joins the nodes, at its start and after a restart. If not, the scripts do, as in Akka's specs.</summary>

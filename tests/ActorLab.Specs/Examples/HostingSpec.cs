@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorLab.Specs.Examples;
 
-/// <summary>An application's own Akka.Hosting code starts the nodes. Its singleton gets a service, and runs only on the back ends.</summary>
+/// <summary>An application's own Akka.Hosting code starts the nodes. Its singleton gets a service, and runs on a back end.</summary>
 [Trait("Tier", "CI")]
 public sealed class HostingSpec(ITestOutputHelper output) : MultiNodeLabSpec(Options, output)
 {

@@ -6,7 +6,6 @@ using Akka.Persistence.Journal;
 using Akka.Persistence.Query;
 using Akka.Persistence.Sql.Hosting;
 using Akka.Persistence.Sql.Query;
-using Akka.Streams;
 using Akka.Streams.Dsl;
 using LinqToDB;
 
@@ -58,7 +57,8 @@ public sealed class HostedStoreSpecs(ITestOutputHelper output) : IDisposable
             if (isQueried && IsNode(n2))
             {
                 var queries = Sys.ReadJournalFor<SqlReadJournal>(SqlReadJournal.Identifier);
-                Assert.Equal(2, (await queries.EventsByTag("order", Offset.NoOffset()).Take(2).RunWith(Sink.Seq<EventEnvelope>(), Sys)).Count);
+                var orders = queries.EventsByTag("order", Offset.NoOffset()).Take(2).Select(order => order.SequenceNr);
+                Assert.Equal([1, 2], await orders.RunWith(Sink.Seq<long>(), Sys).WaitAsync(Patience.Usual));
             }
         });
 

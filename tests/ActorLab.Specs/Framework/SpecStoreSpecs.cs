@@ -3,7 +3,6 @@ using Akka.Actor;
 using Akka.Cluster.Hosting;
 using Akka.Cluster.Sharding;
 using Akka.DistributedData;
-using Akka.Hosting;
 using Akka.Persistence;
 
 namespace ActorLab.Specs;
