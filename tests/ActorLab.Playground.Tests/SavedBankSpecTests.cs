@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using ActorLab.Applications;
+using ActorLab.BrowserCluster;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Tests.Architecture;
@@ -38,6 +39,20 @@ public sealed class SavedBankSpecTests
         Assert.Matches("(?s)IsolateAsync.*Members.Count <= 2.*AssertOneInstanceAsync.*RecoverAsync.*AssertOneInstanceAsync", spec.Text);
         Assert.Empty(spec.LeftOut);
         Keep(spec, "split", "sharded-entity");
+    }
+
+    [Fact]
+    public void A_node_keeps_its_own_settings()
+    {
+        var settings = new BrowserCluster.NodeSettings("""
+            akka.cluster.roles = [front]
+            n2.akka.cluster { roles = [back, audit], gossip-interval = 500ms }
+            n5.akka.cluster.roles = [late]
+            """);
+        var spec = ClusterSpec.WithSettings(Played(BankProperties.Writes), settings).ToSpec(Two);
+        Assert.Matches("""(?s) Config = .*roles = \[front].*NodeConfig.*\[n2] = .*"akka.cluster.roles = \[back, audit]",""", spec.Text);
+        Assert.Equal(["the setting n5.akka.cluster.roles"], spec.LeftOut);
+        Keep(spec, "roles", "sharded-entity");
     }
 
     [Theory]

@@ -39,7 +39,7 @@ internal static class ClusterSpec
     }
 
     /// <summary>A spec's nodes have their own addresses, and none is added later. Secrets are masked, as in a link.</summary>
-    private static PlayedBank WithSettings(PlayedBank played, NodeSettings settings)
+    internal static PlayedBank WithSettings(PlayedBank played, NodeSettings settings)
     {
         if (settings.ForLink is not { } hocon)
         {

@@ -51,6 +51,8 @@ internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut,
                 <ManagePackageVersionsCentrally>false</ManagePackageVersionsCentrally>
                 <!-- An assembly of this name sees the internal types of the lab's algorithms. -->
                 <AssemblyName>{Assembly}</AssemblyName>
+                <!-- xunit 3 generates code in this namespace, which must not have the name of the spec's class. -->
+                <RootNamespace>{Assembly}</RootNamespace>
                 <!-- A program of your own brings a second entry point. -->
                 <NoWarn>CS7022</NoWarn>
               </PropertyGroup>
