@@ -92,7 +92,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
     private Frame Obey(JsonNode request)
     {
         var line = request.Text("line");
-        var read = (Run as WatchedRun)?.Read(line);
+        var read = Commands.HelpFor(line, Run.Palettes) ?? (Run as WatchedRun)?.Read(line);
         if (read is null)
         {
             Run.Obey(line, request.Number("time") ?? 0);

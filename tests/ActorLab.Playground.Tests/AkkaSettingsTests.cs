@@ -38,6 +38,18 @@ public sealed class AkkaSettingsTests
             $"akka.cluster.roles = [web, back end]\n{Resolver}.stable-after = 7s\nn2.akka.cluster.roles = [web]\n", settings.ForLink);
     }
 
+    [Theory]
+    [InlineData("cluster.downing-provider-class = \"Akka.Cluster.SBR.SplitBrainResolverProvider\"", null)]
+    [InlineData("cluster.failure-detector.implementation-class = \"Akka.Remote.DeadlineFailureDetector\"", null)]
+    [InlineData("cluster.downing-provider-class = \"Shop.Downing\"", "The page lacks that type, so Akka's default is used.")]
+    [InlineData("coordinated-shutdown.phases.cluster-leave.timeout = 5s", null)]
+    [InlineData("coordinated-shutdown.phases.flush-orders.timeout = 5s", null)]
+    [InlineData("coordinated-shutdown.phases.cluster-leave.timout = 5s", "Did you mean timeout?")]
+    [InlineData("coordinated-shutdown.phases.cluster-laeve.timeout = 5s", "Did you mean cluster-leave?")]
+    [InlineData("cluster.role.back.min-nr-of-member = 2", "Did you mean min-nr-of-members?")]
+    public void Types_and_sections_of_ones_own_are_checked(string setting, string? reason) =>
+        Assert.Equal(reason, new NodeSettings($"akka.{setting}").Ignored.SingleOrDefault()?.Reason);
+
     [Fact]
     public void All_of_the_banks_own_settings_take_effect() => Assert.Empty(new NodeSettings(Bank.BankSettings.Editable).Ignored);
 

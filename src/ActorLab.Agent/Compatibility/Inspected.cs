@@ -24,6 +24,7 @@ internal static class Inspected
         Row("Akka", "Actor.Internal.ChildrenContainerBase", "InternalChildren", "IImmutableDictionary`2");
     public static readonly AkkaMember IsRecovering = Row("Akka.Persistence", "Eventsourced", "IsRecovering", "Boolean");
     public static readonly AkkaMember LastEvent = Row("Akka.Persistence", "Eventsourced", "LastSequenceNr", "Int64");
+    public static readonly AkkaMember JournalBreaker = Row("Akka.Persistence", "Journal.AsyncWriteJournal", "_breaker", "CircuitBreaker");
 
     // Gossip and joining.
     public static readonly AkkaMember Membership = Row(Clustering, "ClusterCoreDaemon", "_membershipState", "MembershipState");
@@ -69,18 +70,28 @@ internal static class Inspected
     public static readonly AkkaMember ChangeCount = Row(Clustering, ResolverChanges, "ChangeCount", "Int64");
     public static readonly AkkaMember FirstChange = Row(Clustering, ResolverChanges, "FirstChangeTimestamp", "DateTime");
     public static readonly AkkaMember StrategyRole = Row(Clustering, "SBR.DowningStrategy", "Role", "String");
-    public static readonly AkkaMember IsSettled = Row(Clustering, "SBR.DowningStrategy", "IsAllUnreachableDownOrExiting", "Boolean");
+    public static readonly AkkaMember AllMembers = Row(Clustering, "SBR.DowningStrategy", "AllMembers", "ImmutableSortedSet`1");
+    public static readonly AkkaMember CountedMembers = Row(Clustering, "SBR.DowningStrategy", "MembersWithRole", "ImmutableSortedSet`1");
+    public static readonly AkkaMember Unreachable = Row(Clustering, "SBR.DowningStrategy", "Unreachable", "ImmutableHashSet`1");
+    public static readonly AkkaMember IndirectlyConnected =
+        Row(Clustering, "SBR.DowningStrategy", "IndirectlyConnected", "ImmutableHashSet`1");
     public static readonly AkkaMember StrategySeenBy = Row(Clustering, "SBR.DowningStrategy", "SeenBy", "ImmutableHashSet`1");
     public static readonly AkkaMember StrategyReachability = Row(Clustering, "SBR.DowningStrategy", "Reachability", "Reachability");
     public static readonly AkkaMember Decide = Row(Clustering, "SBR.DowningStrategy", "Decide");
+    public static readonly AkkaMember NodesToDown = Row(Clustering, "SBR.DowningStrategy", "NodesToDown", "IDecision");
+    public static readonly AkkaMember QuorumSize = Row(Clustering, "SBR.StaticQuorum", "QuorumSize", "Int32");
+    public static readonly AkkaMember DownIfAlone = Row(Clustering, "SBR.KeepOldest", "DownIfAlone", "Boolean");
 
     // Singletons.
     public static readonly AkkaMember ManagerState = Row(Tools, Manager, "StateName", "ClusterSingletonState");
     public static readonly AkkaMember ManagerData = Row(Tools, Manager, "StateData", "IClusterSingletonData");
     public static readonly AkkaMember RemovalMargin = Row(Tools, Manager, "_removalMargin", "TimeSpan");
-    public static readonly AkkaMember ManagerSettings = Row(Tools, Manager, "_settings", "ClusterSingletonManagerSettings");
     public static readonly AkkaMember ManagerRole = Row(Tools, "Singleton.ClusterSingletonManagerSettings", "Role", "String");
     public static readonly AkkaMember PreviousOldest = Row(Tools, "Singleton.BecomingOldestData", "PreviousOldest", "ImmutableList`1");
+    public static readonly AkkaMember NewOldest = Row(Tools, "Singleton.WasOldestData", "NewOldest", "UniqueAddress");
+    public static readonly AkkaMember ProxySettings =
+        Row(Tools, "Singleton.ClusterSingletonProxy", "_settings", "ClusterSingletonProxySettings");
+    public static readonly AkkaMember ProxyRole = Row(Tools, "Singleton.ClusterSingletonProxySettings", "Role", "String");
     public static readonly AkkaMember ProxyPath = Row(Tools, "Singleton.ClusterSingletonProxy", "_singletonPath", "String[]");
     public static readonly AkkaMember ProxyTarget = Row(Tools, "Singleton.ClusterSingletonProxy", "_singleton", "IActorRef");
     public static readonly AkkaMember ProxyBuffer = Row(Tools, "Singleton.ClusterSingletonProxy", "_buffer", "Queue`1");
@@ -88,7 +99,6 @@ internal static class Inspected
     // Sharding.
     public static readonly AkkaMember RegionName = Row(Sharding, "ShardRegion", "_typeName", "String");
     public static readonly AkkaMember EntityProps = Row(Sharding, "ShardRegion", "_entityProps", "Func`2");
-    public static readonly AkkaMember RegionSettings = Row(Sharding, "ShardRegion", "_settings", "ClusterShardingSettings");
     public static readonly AkkaMember RegionRole = Row(Sharding, "ClusterShardingSettings", "Role", "String");
     public static readonly AkkaMember RegionCoordinator = Row(Sharding, "ShardRegion", "_coordinator", "IActorRef");
     public static readonly AkkaMember RegionBuffers = Row(Sharding, "ShardRegion", "_shardBuffers", "MessageBufferMap`1");
@@ -102,6 +112,10 @@ internal static class Inspected
         Row(Sharding, "ShardCoordinator", "_regionTerminationInProgress", "ImmutableHashSet`1");
     public static readonly AkkaMember NeededRegions = Row(Sharding, "ShardCoordinator", "_minMembers", "Int32");
     public static readonly AkkaMember HadAllRegions = Row(Sharding, "ShardCoordinator", "_allRegionsRegistered", "Boolean");
+    public static readonly AkkaMember AllocationStrategy =
+        Row(Sharding, "ShardCoordinator", "AllocationStrategy", "IShardAllocationStrategy");
+    public static readonly AkkaMember RebalanceThreshold = Row(Sharding, "LeastShardAllocationStrategy", "_rebalanceThreshold", "Int32");
+    public static readonly AkkaMember RebalanceLimit = Row(Sharding, "Internal.LeastShardAllocationStrategy", "_absoluteLimit", "Int32");
     public static readonly AkkaMember CoordinatorState = Row(Sharding, "ShardCoordinator", "State", "CoordinatorState");
     public static readonly AkkaMember Allocations =
         Row(Sharding, "ShardCoordinator+CoordinatorState", "Regions", "IImmutableDictionary`2");

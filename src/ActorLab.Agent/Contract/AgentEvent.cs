@@ -13,7 +13,7 @@ internal enum AgentEventKind
     Override,
     Warning,
 
-    /// <summary>An entity or singleton started: the subject is its name, and the text that of its shard or manager.</summary>
+    /// <summary>An entity or singleton started: the subject is its name, and the text its <see cref="AgentEvent.Home"/>.</summary>
     Started,
     Stopped,
 
@@ -102,6 +102,9 @@ internal sealed record AgentEvent(long At, AgentEventKind Kind, string Subject, 
 
     /// <summary>Reads the text of an event of the kind <see cref="AgentEventKind.Member"/>. The status is Akka's name for it.</summary>
     public (string Name, string Status) MemberChange() => Text.Split(' ') is [var name, var status] ? (name, status) : (Text, "");
+
+    /// <summary>Reads the text of a start: the name of the actor's shard or manager, and that one's cluster role, or nothing.</summary>
+    public (string Parent, string Role) Home() => Text.Split(' ', 2) is [var parent, var role] ? (parent, role) : (Text, "");
 
     private static void Print(AgentEventKind kind, string subject, string text)
     {

@@ -5,6 +5,9 @@ namespace ActorLab.Agent;
 /// <param name="StableAfter">How long its resolver waits, which is also the time that a downed node has to stop.</param>
 internal sealed record ClusterSettingsReport(string Resolver, TimeSpan StableAfter)
 {
+    /// <summary>How long its cluster takes to give up on a node, or else the removal margin if that is longer.</summary>
+    public TimeSpan LongestWait { get; init; }
+
     /// <summary>A setting that slows down all that the cluster does, as a clause; null if there is none.</summary>
     public string? SlowsCluster { get; init; }
 

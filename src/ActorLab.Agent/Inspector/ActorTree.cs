@@ -30,6 +30,17 @@ internal static class ActorTree
             _ => null,
         };
 
+    /// <summary>
+    /// The cluster role to which a singleton manager, a region or a shard is limited; null for none. Each role has singletons and entities
+    /// of its own, whatever their names are.
+    /// </summary>
+    public static string? RoleOf(IActorRef actor)
+    {
+        // The actor's own fields are gone while it restarts.
+        var row = TypeOf(actor) == SingletonManager ? Inspected.ManagerRole : Inspected.RegionRole;
+        return CellOf(actor)?.Props.Arguments.Select(argument => row.Peek(argument)).OfType<string>().FirstOrDefault(role => role != "");
+    }
+
     /// <returns>Null if there is no such actor.</returns>
     public static IActorRef? Find(ExtendedActorSystem system, string path)
     {
@@ -109,6 +120,7 @@ internal static class ActorTree
     {
         var regions = new List<RegionLine>();
         var singletons = new List<string>();
+        var roles = new Dictionary<string, string>();
         var open = new Stack<IActorRef>([system.Provider.RootGuardian]);
         while (open.TryPop(out var actor))
         {
@@ -123,6 +135,10 @@ internal static class ActorTree
             if (TypeOf(actor) == SingletonManager && ChildrenOf(actor).Any(IsSingleton))
             {
                 singletons.Add(actor.Path.ToStringWithoutAddress());
+                if (RoleOf(actor) is { } role)
+                {
+                    roles[singletons[^1]] = role;
+                }
             }
 
             foreach (var child in ChildrenOf(actor))
@@ -131,7 +147,7 @@ internal static class ActorTree
             }
         }
 
-        return new Placement(regions, singletons);
+        return new Placement(regions, singletons, roles);
     }
 
     private static ShardLine LineOf(IActorRef shard, bool withNames)
@@ -164,7 +180,8 @@ internal sealed record ActorLine(string Path, string Type, int Children, int Que
 /// <summary>What lives on one node.</summary>
 /// <param name="Regions">With proxies, which have no shards.</param>
 /// <param name="Singletons">The paths of the managers whose singleton runs here.</param>
-internal sealed record Placement(List<RegionLine> Regions, List<string> Singletons);
+/// <param name="SingletonRoles">By path, for those that are limited to a cluster role.</param>
+internal sealed record Placement(List<RegionLine> Regions, List<string> Singletons, Dictionary<string, string> SingletonRoles);
 
 internal sealed record RegionLine(string Name, List<ShardLine> Shards);
 

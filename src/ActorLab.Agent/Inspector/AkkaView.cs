@@ -115,7 +115,7 @@ internal sealed class AkkaView
 
     private void Remember(object message)
     {
-        if (message is ActorStarted started && SnapshotReader.Reads(started.ActorType.FullName))
+        if (message is ActorStarted started && SnapshotReader.Reads(started.Subject))
         {
             _hasNewSources = true;
         }

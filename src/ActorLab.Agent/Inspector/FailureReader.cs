@@ -7,16 +7,9 @@ namespace ActorLab.Cluster.Inspection;
 namespace ActorLab.Agent;
 #endif
 
-/// <summary>Reads how a node deals with silent peers: its failure detectors, its split-brain resolver, and whom remoting refuses.</summary>
+/// <summary>Reads how a node deals with silent peers: its failure detectors, and whom remoting refuses.</summary>
 internal sealed class FailureReader(Akka.Cluster.Cluster cluster, Func<Akka.Actor.Address, string> nameOf)
 {
-    private readonly string _strategyName =
-        cluster.System.Settings.Config.GetString("akka.cluster.split-brain-resolver.active-strategy", "").ToLowerInvariant();
-
-    private ResolverView? _resolver;
-    private (object? Deadline, object? Reachability, object? SeenBy) _decidedFrom;
-    private string? _wouldDecide;
-
     public HeartbeatView[] ReadHeartbeats()
     {
         if (cluster.IsTerminated
@@ -39,36 +32,6 @@ internal sealed class FailureReader(Akka.Cluster.Cluster cluster, Func<Akka.Acto
 
         heartbeats.Sort((a, b) => Views.CompareNames(a.Peer, b.Peer));
         return [.. heartbeats];
-    }
-
-    public ResolverView? ReadResolver(object? resolver)
-    {
-        if (Inspected.Strategy.Peek(resolver) is not { } strategy
-            || Inspected.StableAfter.Peek(resolver) is not TimeSpan stableAfter
-            || Inspected.IsResponsible.Peek(resolver) is not bool isResponsible)
-        {
-            return null;
-        }
-
-        if (_resolver?.IsResponsible != isResponsible)
-        {
-            _resolver = new ResolverView(_strategyName, (long)stableAfter.TotalMilliseconds, isResponsible)
-            {
-                Role = Inspected.StrategyRole.Peek(strategy) is string { Length: > 0 } role ? role : null,
-            };
-        }
-
-        if (Inspected.IsSettled.Peek(strategy) is not false || Inspected.StableDeadline.Peek(resolver) is not Deadline deadline)
-        {
-            return _resolver;
-        }
-
-        return _resolver with
-        {
-            DecidesInMillis = Views.MillisUntil(deadline.When),
-            DownsAllInMillis = UnstableInMillis(resolver, stableAfter),
-            WouldDecide = DecisionOf(strategy, deadline),
-        };
     }
 
     /// <returns>Null if the endpoint manager changed its table meanwhile.</returns>
@@ -105,28 +68,5 @@ internal sealed class FailureReader(Akka.Cluster.Cluster cluster, Func<Akka.Acto
         {
             return null;
         }
-    }
-
-    private static long? UnstableInMillis(object? resolver, TimeSpan stableAfter)
-    {
-        var changes = Inspected.Changes.Peek(resolver);
-        return Inspected.ChangeCount.Peek(changes) is > 0L
-            && Inspected.FirstChange.Peek(changes) is DateTime first
-            && Inspected.UnstableAfter.Peek(resolver) is TimeSpan { Ticks: > 0 } margin
-                ? Views.MillisUntil(first + stableAfter + margin)
-                : null;
-    }
-
-    /// <summary>A strategy only computes its decision, from immutable sets. It is the resolver that acts on one.</summary>
-    private string? DecisionOf(object strategy, object deadline)
-    {
-        var inputs = (deadline, Inspected.StrategyReachability.Peek(strategy), Inspected.StrategySeenBy.Peek(strategy));
-        if (inputs != _decidedFrom)
-        {
-            _decidedFrom = inputs;
-            _wouldDecide = Inspected.Decide.Peek(strategy)?.GetType().Name;
-        }
-
-        return _wouldDecide;
     }
 }

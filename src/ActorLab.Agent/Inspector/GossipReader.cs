@@ -66,7 +66,7 @@ internal sealed class GossipReader(Akka.Cluster.Cluster cluster, Func<Akka.Actor
         if (confirmedExits is null || !Inspected.Leader.Exists
             || Inspected.Members.Peek(gossip) is not IEnumerable<Member> members
             || Inspected.SeenBy.Peek(gossip) is not IEnumerable<UniqueAddress> seenBy
-            || SuspicionsOf(membership) is not { } suspicions)
+            || SuspicionsIn(Inspected.Reachability.Peek(membership), nameOf) is not { } suspicions)
         {
             return null;
         }
@@ -107,9 +107,10 @@ internal sealed class GossipReader(Akka.Cluster.Cluster cluster, Func<Akka.Actor
         return new GossipView([.. views]) { Leader = leader is null ? null : nameOf(leader), Oldest = oldest?.Node };
     }
 
-    private List<Suspicion>? SuspicionsOf(object? membership)
+    /// <returns>Null if Akka's table cannot be read.</returns>
+    public static List<Suspicion>? SuspicionsIn(object? reachability, Func<Akka.Actor.Address, string> nameOf)
     {
-        if (Inspected.Observations.Peek(Inspected.Reachability.Peek(membership)) is not IEnumerable records)
+        if (Inspected.Observations.Peek(reachability) is not IEnumerable records)
         {
             return null;
         }

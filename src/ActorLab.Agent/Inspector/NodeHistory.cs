@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Akka.Actor.Internal;
 using Akka.Cluster;
 using Akka.Event;
 using Akka.Remote;
@@ -141,7 +142,9 @@ internal sealed class NodeHistory(ExtendedActorSystem system, Func<Akka.Actor.Ad
         var source = line.LogClass?.Namespace ?? "";
         if (line is Warning && source == "Akka.Cluster.SBR")
         {
-            Keep(_ofCluster, EventOf(new(++_number, Reported.Now, line))); // a decision must outlast the lines that follow it
+            // A decision must outlast the lines that follow it. The resolver is the actor that is running on this thread.
+            var resolver = new ResolverReader(system, nameOf).Read(Inspected.Instance.Peek(InternalCurrentActorCellKeeper.Current));
+            Keep(_ofCluster, EventOf(new(++_number, Reported.Now, line)) with { Resolver = resolver });
         }
         else if (source.StartsWith("Akka.", StringComparison.Ordinal) && !typeof(IActorRef).IsAssignableFrom(line.LogClass))
         {
@@ -199,7 +202,8 @@ internal sealed class NodeHistory(ExtendedActorSystem system, Func<Akka.Actor.Ad
         }
         else if (parentType == ActorTree.SingletonManager && ActorTree.IsSingleton(actor) && change is not ActorRestarted)
         {
-            Keep(_ofCluster, Next(NodeEvent.Singleton, actor.Path.Parent.ToStringWithoutAddress(), kind));
+            var role = ActorTree.RoleOf(((IInternalActorRef)actor).Parent);
+            Keep(_ofCluster, Next(NodeEvent.Singleton, actor.Path.Parent.ToStringWithoutAddress(), kind) with { Role = role });
         }
         else if (change is ActorStarted && ActorTree.TypeOf(actor) == ActorTree.Shard)
         {

@@ -45,6 +45,12 @@ internal sealed record NodeEvent(long Number, long At, string Kind, string Subje
 
     /// <inheritdoc cref="Address"/>
     public long? Uid { get; init; }
+
+    /// <summary>The cluster role of a singleton.</summary>
+    public string? Role { get; init; }
+
+    /// <summary>With a warning of the split-brain resolver: its state as it logged the line, before it acted.</summary>
+    public ResolverView? Resolver { get; init; }
 }
 
 /// <summary>An entity has <c>started</c>, <c>recovered</c>, <c>restarted</c> or <c>stopped</c> on a node.</summary>

@@ -15,6 +15,9 @@ internal sealed record NodeSnapshot(string Node, long Uid, long At, SettingsView
     /// <summary>Whether its cluster extension has shut down. Such an actor system never joins again.</summary>
     public bool HasEnded { get; init; }
 
+    /// <summary>Whether its coordinated shutdown has begun.</summary>
+    public bool IsShuttingDown { get; init; }
+
     /// <summary>Null once it has joined.</summary>
     public JoinView? Joining { get; init; }
 
@@ -32,6 +35,9 @@ internal sealed record NodeSnapshot(string Node, long Uid, long At, SettingsView
     public RegionView[] Regions { get; init; } = [];
 
     public CoordinatorView[] Coordinators { get; init; } = [];
+
+    /// <summary>The journals whose circuit breaker is open, by their sections in the settings.</summary>
+    public string[] OpenBreakers { get; init; } = [];
 
     /// <summary>The fullest first. A large system is searched in parts, so a full mailbox can take some snapshots to appear.</summary>
     public MailboxView[] Mailboxes { get; init; } = [];
@@ -114,6 +120,33 @@ internal sealed record ResolverView(string Strategy, long StableAfterMillis, boo
 
     /// <summary>What the strategy answers if it is asked now, such as <c>DownUnreachable</c>.</summary>
     public string? WouldDecide { get; init; }
+
+    /// <summary>The facts behind <see cref="WouldDecide"/>.</summary>
+    public ResolverCase? Case { get; init; }
+}
+
+/// <summary>What a resolver knows when it decides.</summary>
+/// <param name="Downs">Whom it downs. Under <c>lease-majority</c>, that is if it gets the lease.</param>
+/// <param name="Counted">The members that are Up or Leaving, and have the strategy's role.</param>
+/// <param name="Unreachable">Whatever their status is, and with those that are Down.</param>
+internal sealed record ResolverCase(string[] Downs, string[] Counted, string[] Unreachable)
+{
+    /// <summary>The counted member with the lowest address, or under <c>keep-oldest</c> the oldest.</summary>
+    public string? First { get; init; }
+
+    /// <summary>The members with the role that are joining or leaving. The other side may count them differently.</summary>
+    public string[] Changing { get; init; } = [];
+
+    /// <summary>Akka concludes this from <see cref="Suspicions"/> and <see cref="SeenBy"/>. No link need be broken.</summary>
+    public string[] IndirectlyConnected { get; init; } = [];
+
+    public Suspicion[] Suspicions { get; init; } = [];
+
+    public string[] SeenBy { get; init; } = [];
+
+    public int? QuorumSize { get; init; }
+
+    public bool DownIfAlone { get; init; }
 }
 
 /// <summary>A peer to which remoting sends nothing: a quarantined incarnation, or an address that is gated for a while.</summary>
@@ -129,12 +162,19 @@ internal sealed record ManagerView(string Path, string State, bool Runs)
     /// <summary>An older member that must hand over, or be removed, before this node takes over.</summary>
     public string? WaitsFor { get; init; }
 
+    /// <summary>The member that a manager in the state <c>WasOldest</c> asks to take over.</summary>
+    public string? OffersTo { get; init; }
+
     /// <summary>What is left of the removal margin, once all older members are removed.</summary>
     public long? StartsInMillis { get; init; }
 }
 
 /// <summary>A proxy of the singleton whose manager has this path. It buffers messages while it has no target node.</summary>
-internal sealed record ProxyView(string Singleton, int? Buffered = null, string? Target = null);
+internal sealed record ProxyView(string Singleton, int? Buffered = null, string? Target = null)
+{
+    /// <summary>It looks for the singleton on the oldest member with this role.</summary>
+    public string? Role { get; init; }
+}
 
 /// <summary>A shard region. The counts cover all its shards, also if there are too many to list.</summary>
 internal sealed record RegionView(string Name, bool IsProxy, int ShardCount, int Entities, ShardView[] Shards)
@@ -155,6 +195,12 @@ internal sealed record CoordinatorView(string Region, string[] Moving, Allocatio
 {
     /// <summary>How many regions must register before it places any shard; null once there were enough.</summary>
     public int? NeededRegions { get; init; }
+
+    /// <summary>Of Akka's default allocation strategy; null with any other.</summary>
+    public int? RebalanceThreshold { get; init; }
+
+    /// <summary><c>rebalance-absolute-limit</c>, if that has selected Akka's newer strategy.</summary>
+    public int? RebalanceLimit { get; init; }
 }
 
 /// <summary>How many shards a coordinator has given to a node's region, and whether it knows that this region has ended.</summary>

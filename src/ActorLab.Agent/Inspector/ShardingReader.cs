@@ -44,7 +44,7 @@ internal sealed class ShardingReader(Func<Akka.Actor.Address, string> nameOf)
         var listed = Views.Reuse(Array.Find(earlier, view => view.Name == name)?.Shards, shards[..Math.Min(shards.Count, MaxShards)]);
         return new RegionView(name, Inspected.EntityProps.Peek(region) is null, shards.Count, entities, listed)
         {
-            Role = Inspected.RegionRole.Peek(Inspected.RegionSettings.Peek(region)) is string { Length: > 0 } role ? role : null,
+            Role = ActorTree.RoleOf(actor),
             Coordinator = Inspected.RegionCoordinator.Peek(region) is IActorRef coordinator ? nameOf(coordinator.Path.Address) : null,
             Buffered = Inspected.BufferedCount.Peek(Inspected.RegionBuffers.Peek(region)) as int?,
         };
@@ -73,9 +73,12 @@ internal sealed class ShardingReader(Func<Akka.Actor.Address, string> nameOf)
         List<string> ids = moving.IsEmpty ? [] : [.. moving.Keys.Take(MaxShards)];
         ids.Sort(Views.CompareNames);
         var before = Array.Find(earlier, view => view.Region == name);
+        var strategy = Inspected.AllocationStrategy.Peek(coordinator);
         return new CoordinatorView(name, Views.Reuse(before?.Moving, ids), Views.Reuse(before?.Allocations, allocations))
         {
             NeededRegions = Inspected.HadAllRegions.Peek(coordinator) is false ? Inspected.NeededRegions.Peek(coordinator) as int? : null,
+            RebalanceThreshold = Inspected.RebalanceThreshold.Peek(strategy) as int?,
+            RebalanceLimit = Inspected.RebalanceLimit.Peek(strategy) as int?,
         };
     }
 

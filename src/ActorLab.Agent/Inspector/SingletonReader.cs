@@ -21,7 +21,8 @@ internal sealed class SingletonReader(UniqueAddress self, Func<Akka.Actor.Addres
 
         var view = new ManagerView(path, state, state != "Younger" && ActorTree.ChildrenOf(actor).Any(ActorTree.IsSingleton))
         {
-            Role = Inspected.ManagerRole.Peek(Inspected.ManagerSettings.Peek(manager)) is string { Length: > 0 } role ? role : null,
+            Role = ActorTree.RoleOf(actor),
+            OffersTo = Inspected.NewOldest.Peek(Inspected.ManagerData.Peek(manager)) is UniqueAddress next ? nameOf(next.Address) : null,
         };
         if (Inspected.PreviousOldest.Peek(Inspected.ManagerData.Peek(manager)) is not IEnumerable<UniqueAddress> previous)
         {
@@ -51,6 +52,9 @@ internal sealed class SingletonReader(UniqueAddress self, Func<Akka.Actor.Addres
         return new ProxyView(
             "/" + string.Join('/', path, 0, path.Length - 1).Trim('/'),
             (Inspected.ProxyBuffer.Peek(proxy) as ICollection)?.Count,
-            Inspected.ProxyTarget.Peek(proxy) is IActorRef target ? nameOf(target.Path.Address) : null);
+            Inspected.ProxyTarget.Peek(proxy) is IActorRef target ? nameOf(target.Path.Address) : null)
+        {
+            Role = Inspected.ProxyRole.Peek(Inspected.ProxySettings.Peek(proxy)) is string { Length: > 0 } role ? role : null,
+        };
     }
 }

@@ -15,6 +15,7 @@ internal sealed class SnapshotReader
     private const string Proxy = "Akka.Cluster.Tools.Singleton.ClusterSingletonProxy";
     private const string Coordinator = "Akka.Cluster.Sharding.DDataShardCoordinator";
     private const string PersistentCoordinator = "Akka.Cluster.Sharding.PersistentShardCoordinator";
+    private const string Journal = "akka.persistence.journal.";
     private const int MaxOfKind = 50;
     private const int MaxMailboxes = 5;
 
@@ -25,6 +26,7 @@ internal sealed class SnapshotReader
     private readonly Akka.Cluster.Cluster _cluster;
     private readonly GossipReader _gossip;
     private readonly FailureReader _failures;
+    private readonly ResolverReader _resolver;
     private readonly SingletonReader _singletons;
     private readonly ShardingReader _sharding;
     private readonly List<Source> _sources = [];
@@ -39,6 +41,7 @@ internal sealed class SnapshotReader
         var self = nameOf(_cluster.SelfAddress);
         _gossip = new GossipReader(_cluster, nameOf);
         _failures = new FailureReader(_cluster, nameOf);
+        _resolver = new ResolverReader(system, nameOf);
         _singletons = new SingletonReader(_cluster.SelfUniqueAddress, NodeOf, history);
         _sharding = new ShardingReader(NodeOf);
         _last = new NodeSnapshot(self, _cluster.SelfUniqueAddress.Uid, 0, SettingsOf(_cluster), new GossipView([]));
@@ -46,9 +49,8 @@ internal sealed class SnapshotReader
         string NodeOf(Akka.Actor.Address address) => address.HasLocalScope ? self : nameOf(address);
     }
 
-    /// <summary>Whether snapshots read the actors of this type.</summary>
-    public static bool Reads(string? type) => type is Daemon or Resolver or EndpointManager or Proxy or Coordinator or PersistentCoordinator
-        or ActorTree.SingletonManager or ActorTree.Region;
+    /// <summary>Whether snapshots read this actor.</summary>
+    public static bool Reads(IActorRef actor) => KindOf(actor) is not null;
 
     /// <summary>Searches the tree for the actors to read. Call it after such an actor has started.</summary>
     public void FindSources()
@@ -67,18 +69,32 @@ internal sealed class SnapshotReader
             At = Reported.Now,
             Gossip = gossip,
             HasEnded = _cluster.IsTerminated,
+            IsShuttingDown = CoordinatedShutdown.Get(_system).ShutdownReason is not null,
             Joining = gossip.Members.Length == 0 && !_cluster.IsTerminated ? _gossip.ReadJoining(daemon) : null,
             Heartbeats = _failures.ReadHeartbeats(),
-            Resolver = _failures.ReadResolver(InstanceOf(Resolver)),
+            Resolver = _resolver.Read(InstanceOf(Resolver)),
             Refused = _failures.ReadRefused(InstanceOf(EndpointManager)) is { } peers ? Views.Reuse(_last.Refused, peers) : _last.Refused,
             Singletons = ReadAll(
                 ActorTree.SingletonManager, _last.Singletons, source => _singletons.ReadManager(source.Actor, source.Path, gossip)),
             Proxies = ReadAll(Proxy, _last.Proxies, source => _singletons.ReadProxy(source.Actor)),
             Regions = ReadAll(ActorTree.Region, _last.Regions, source => _sharding.ReadRegion(source.Actor, _last.Regions)),
             Coordinators = ReadAll(Coordinator, _last.Coordinators, source => _sharding.ReadCoordinator(source.Actor, _last.Coordinators)),
+            OpenBreakers = ReadAll(Journal, _last.OpenBreakers, source => HasOpenBreaker(source.Actor) ? source.Actor.Path.Name : null),
             Mailboxes = ReadMailboxes(),
         };
     }
+
+    /// <summary>A journal can have any type. It has the name of its section in the settings.</summary>
+    private static string? KindOf(IActorRef actor) => ActorTree.TypeOf(actor) switch
+    {
+        PersistentCoordinator => Coordinator,
+        (Daemon or Resolver or EndpointManager or Proxy or Coordinator or ActorTree.SingletonManager or ActorTree.Region) and var type =>
+            type,
+        _ => actor.Path.Name.StartsWith(Journal, StringComparison.Ordinal) ? Journal : null,
+    };
+
+    private static bool HasOpenBreaker(IActorRef journal) =>
+        Inspected.JournalBreaker.Peek(ActorTree.InstanceOf(journal)) is Akka.Pattern.CircuitBreaker { IsOpen: true };
 
     private static SettingsView SettingsOf(Akka.Cluster.Cluster cluster)
     {
@@ -110,10 +126,10 @@ internal sealed class SnapshotReader
 
     private void FindSources(IActorRef actor)
     {
-        var type = ActorTree.TypeOf(actor);
-        if (Reads(type))
+        var type = KindOf(actor);
+        if (type is not null)
         {
-            _sources.Add(new Source(actor, type == PersistentCoordinator ? Coordinator : type!, actor.Path.ToStringWithoutAddress()));
+            _sources.Add(new Source(actor, type, actor.Path.ToStringWithoutAddress()));
         }
 
         if (type != ActorTree.Region)

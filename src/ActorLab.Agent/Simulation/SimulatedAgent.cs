@@ -41,7 +41,15 @@ internal sealed class SimulatedAgent : NodeAgent
         if (message is ClusterEvent.IClusterDomainEvent and not ClusterEvent.IMemberEvent
             && receiver.Self.Path.Name == "clusterEventBusListener" && Find() is { } agent && agent.System == receiver.System)
         {
-            agent.View.Relay(message);
+            agent.Relay(message);
+        }
+    }
+
+    public override void Relay(object message)
+    {
+        if (Channel.IsInspected)
+        {
+            World.Current.Observe(() => View.Relay(message));
         }
     }
 

@@ -112,7 +112,7 @@ public static class PaxosScenario
             Observers = properties.Observers,
             Properties = properties.All,
             ValidEnd = ValidEnds.Fulfilling(properties.All), // Two may outbid each other until both have used up their ballots.
-            Decision = state => (state as LearnerState)?.Learned,
+            Decision = learners.IsEmpty ? null : state => (state as LearnerState)?.Learned, // a value can be chosen, and nobody knows
             // Learners that ask and clients repeat themselves.
             Network = new Network(Lossy: options.Lossy, OneCopy: options.LearnersAsk || !clients.IsEmpty),
             Fairness = options.LearnersAsk

@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Text;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
@@ -65,13 +67,17 @@ internal sealed class BankPalette(IBankHost host)
     private static string AccountIn(CommandContext c)
     {
         var name = c.Text("account");
-        if (!name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-') || name.StartsWith("tickets", StringComparison.Ordinal))
+        if (!name.EnumerateRunes().All(FitsInName) || name.StartsWith("tickets", StringComparison.Ordinal))
         {
             throw new BadInput("An account's name has only letters, digits and hyphens, and does not begin with tickets.");
         }
 
         return name;
     }
+
+    /// <summary>Accents and the vowels of many scripts are marks of their own.</summary>
+    private static bool FitsInName(Rune character) => Rune.IsLetterOrDigit(character) || character.Value == '-'
+        || Rune.GetUnicodeCategory(character) is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark;
 
     private void Configure(CommandContext c)
     {

@@ -8,11 +8,12 @@ internal sealed record BankRequest(string Name, string Account = "", long Amount
     public WatchedRequest Watched(string node, string tickets)
     {
         var key = Account == "" ? tickets : Account;
+        var workload = Account == "" ? "tickets" : "account"; // as in the bank's description
         return Name switch
         {
-            "deposit" or "ticket" => new(node, $"add {key} {Amount}") { Key = key, Adds = Amount },
-            "balance" or "last-ticket" => new(node, $"read {key}") { Key = key },
-            _ => new(node, Name),
+            "deposit" or "ticket" => new(node, $"add {key} {Amount}") { Kind = $"add {workload}", Key = key, Adds = Amount },
+            "balance" or "last-ticket" => new(node, $"read {key}") { Kind = $"read {workload}", Key = key },
+            _ => new(node, Name) { Kind = Name },
         };
     }
 }

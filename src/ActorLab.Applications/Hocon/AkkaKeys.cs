@@ -6,8 +6,11 @@ namespace ActorLab.Applications;
 /// <summary>The keys that Akka knows, going by its default settings.</summary>
 internal static class AkkaKeys
 {
-    /// <summary>The reader chooses the names in these.</summary>
-    private static readonly string[] OpenSections = ["akka.cluster.role.", "akka.coordinated-shutdown.phases."];
+    private const string Phases = "akka.coordinated-shutdown.phases.";
+
+    /// <summary>The reader chooses the names of the entries in these sections. Each entry can have these keys.</summary>
+    private static readonly (string Section, List<string> Keys)[] OpenSections =
+        [("akka.cluster.role.", ["min-nr-of-members"]), (Phases, ["timeout", "recover", "depends-on"])];
 
     /// <summary>Those of all modules that the bank uses. Only edited settings need them.</summary>
     public static Config Defaults => field ??= new Agent.FlatConfig(Akka.Cluster.Sharding.ClusterSharding.DefaultConfig())
@@ -21,7 +24,7 @@ internal static class AkkaKeys
 
     /// <summary>Sharding's replicator takes all the settings of Distributed Data.</summary>
     public static bool IsKnown(string path) => HasDefault(path) || HasDefault(path.Replace(".sharding.distributed-", ".distributed-"))
-        || Array.Exists(OpenSections, section => path.StartsWith(section, StringComparison.Ordinal));
+        || (EntryIn(path) is var (_, key, keys) && keys.Contains(key) && MisspeltPhase(path) is null);
 
     /// <exception cref="BadInput">Akka has no such key.</exception>
     public static string DefaultOf(string path)
@@ -40,6 +43,12 @@ internal static class AkkaKeys
     /// <summary>Looks among the neighbours of the first part that is unknown.</summary>
     public static string Suggestion(string path)
     {
+        if (EntryIn(path) is var (_, key, keys))
+        {
+            var meant = MisspeltPhase(path) ?? Suggest.Nearest(key, keys);
+            return meant is null ? $"Such a section has only {string.Join(", ", keys)}." : $"Did you mean {meant}?";
+        }
+
         var section = Defaults.Root;
         foreach (var name in path.Split('.'))
         {
@@ -53,6 +62,32 @@ internal static class AkkaKeys
         }
 
         return "In Akka it is a section, and has no value of its own.";
+    }
+
+    /// <returns>Null unless the path lies in one of the <see cref="OpenSections"/>.</returns>
+    private static (string Name, string Key, List<string> Keys)? EntryIn(string path)
+    {
+        foreach (var (section, keys) in OpenSections)
+        {
+            if (path.StartsWith(section, StringComparison.Ordinal) && path.LastIndexOf('.') is var dot && dot >= section.Length)
+            {
+                return (path[section.Length..dot], path[(dot + 1)..], keys);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>A phase of one's own is allowed, but one that differs from Akka's by a slip of the keyboard was hardly meant.</summary>
+    private static string? MisspeltPhase(string path)
+    {
+        if (!path.StartsWith(Phases, StringComparison.Ordinal) || EntryIn(path) is not (var name, not "depends-on", _))
+        {
+            return null;
+        }
+
+        var known = Defaults.GetValue(Phases.TrimEnd('.')).GetObject().Items.Keys.ToList();
+        return !known.Contains(name) && Suggest.Nearest(name, known) is { } near && Math.Abs(near.Length - name.Length) <= 1 ? near : null;
     }
 
     private static bool HasDefault(string path) => Defaults.GetValue(path)?.IsObject() == false;

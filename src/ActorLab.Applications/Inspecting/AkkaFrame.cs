@@ -65,8 +65,14 @@ internal enum SingletonPhase
 /// <param name="Buffered">The messages that wait for it in all proxies.</param>
 internal sealed record SingletonFrame(string Path, SingletonPhase Phase, string[] Homes, int Buffered)
 {
+    /// <summary>Managers with one path and different cluster roles have a singleton each.</summary>
+    public string? Role { get; init; }
+
     /// <summary>The node that is about to take over.</summary>
     public string? Next { get; init; }
+
+    /// <summary>The last offer of a hand-over, until the singleton starts again.</summary>
+    public HandOverOffer? Offer { get; init; }
 
     /// <summary>Since when it runs nowhere; null if it runs, or if its end was not seen.</summary>
     public long? MissingSince { get; init; }
@@ -74,6 +80,9 @@ internal sealed record SingletonFrame(string Path, SingletonPhase Phase, string[
     /// <summary>How long it ran nowhere before its last start.</summary>
     public long? LastGapMillis { get; init; }
 }
+
+/// <summary>The node of a singleton has asked the next oldest member to take it.</summary>
+internal sealed record HandOverOffer(string From, string To);
 
 /// <summary>What a sentence is about, the most important first.</summary>
 internal enum AkkaTopic
@@ -91,8 +100,14 @@ internal enum AkkaTopic
     /// <summary>There is nothing to wait for.</summary>
     Calm,
 
+    /// <summary>A journal or a link that does not work as it should. The members need not notice that.</summary>
+    Impairment,
+
     /// <summary>A node that takes no part.</summary>
     Outside,
+
+    /// <summary>Shards that are spread unevenly. Requests do not wait for that.</summary>
+    Balance,
 }
 
 /// <summary>A part of the explanation. It holds for the nodes of its side, or for all if the side is empty.</summary>

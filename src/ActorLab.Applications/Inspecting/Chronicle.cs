@@ -6,6 +6,7 @@ namespace ActorLab.Applications;
 internal sealed class Chronicle
 {
     private const int MaxKept = 300;
+    private const int MaxKeptLines = 3_000;
     private const int MaxEventsInFrame = 14;
     private const int MaxLinesInFrame = 20;
     private const int MaxLineLength = 240;
@@ -19,11 +20,16 @@ internal sealed class Chronicle
     private AkkaLogLine[]? _latestLines;
     private long _count;
 
+    public long LineCount { get; private set; }
+
     public AkkaEvent[] LatestEvents => _latestEvents ??= [.. _entries.TakeLast(MaxEventsInFrame).Reverse().Select(entry => entry.Event)];
 
     public AkkaLogLine[] LatestLines => _latestLines ??= [.. _lines.TakeLast(MaxLinesInFrame).Reverse().Select(Shortened)];
 
     public AkkaEvent[] After(long number) => [.. _entries.Select(entry => entry.Event).Where(known => known.Number > number)];
+
+    /// <summary>The lines of Akka's log after the first so many, the oldest first, as far as they are still kept.</summary>
+    public AkkaLogLine[] LinesAfter(long count) => [.. _lines.TakeLast((int)Math.Min(LineCount - count, MaxKeptLines))];
 
     /// <param name="heard">The report.</param>
     /// <param name="words">Its kind and texts.</param>
@@ -39,18 +45,19 @@ internal sealed class Chronicle
         }
 
         var added = new Entry(identity, clue) { Event = words with { Number = ++_count, At = heard.At, SeenBy = [heard.Node] } };
-        for (var i = _lines.Count - 1; i >= 0 && clue is not null; i--)
+        for (var i = _lines.Count - 1; i >= Math.Max(0, _lines.Count - MaxKept) && clue is not null; i--)
         {
             Offer(added, _lines[i]);
         }
 
-        Keep(_entries, added);
+        Keep(_entries, added, MaxKept);
     }
 
     public void Add(AkkaLogLine line)
     {
         _latestLines = null;
-        Keep(_lines, line);
+        LineCount++;
+        Keep(_lines, line, MaxKeptLines);
         for (var i = _entries.Count - 1; i >= 0 && line.At - _entries[i].Event.At < RelatedMicros; i--)
         {
             Offer(_entries[i], line);
@@ -64,10 +71,10 @@ internal sealed class Chronicle
     private static AkkaLogLine Shortened(AkkaLogLine line) =>
         line.Text.Length <= MaxLineLength ? line : line with { Text = SafeText.Shorten(line.Text, MaxLineLength) };
 
-    private static void Keep<T>(List<T> list, T item)
+    private static void Keep<T>(List<T> list, T item, int max)
     {
         list.Add(item);
-        if (list.Count > MaxKept)
+        if (list.Count > max)
         {
             list.RemoveAt(0);
         }

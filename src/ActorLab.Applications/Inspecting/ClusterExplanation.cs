@@ -1,3 +1,5 @@
+using ActorLab.Console;
+using ActorLab.Core;
 using static ActorLab.Applications.Phrases;
 
 namespace ActorLab.Applications;
@@ -7,7 +9,7 @@ internal static class ClusterExplanation
 {
     private const int MaxSentences = 12;
 
-    public static List<AkkaSentence> Of(long now, AkkaNode[] nodes, SingletonFrame[] singletons)
+    public static List<AkkaSentence> Of(long now, AkkaNode[] nodes, SingletonFrame[] singletons, FaultPlan faults)
     {
         var sides = ClusterSide.Of(nodes);
         List<AkkaSentence> sentences = [.. SeparateClusters(sides)];
@@ -15,7 +17,7 @@ internal static class ClusterExplanation
         {
             sentences.AddRange(FailureSentences.Of(side, nodes, sides));
             sentences.AddRange(MembershipSentences.Of(side));
-            sentences.AddRange(PlacementSentences.OfSharding(side));
+            sentences.AddRange(ShardingSentences.Of(side));
         }
 
         foreach (var node in nodes)
@@ -28,13 +30,14 @@ internal static class ClusterExplanation
 
         foreach (var singleton in singletons)
         {
-            if (sides.Count > 0 && PlacementSentences.OfSingleton(now, singleton, sides) is { } sentence)
+            if (sides.Count > 0 && SingletonSentences.Of(now, singleton, sides) is { } sentence)
             {
                 sentences.Add(sentence);
             }
         }
 
-        if (sentences.TrueForAll(sentence => sentence.Topic == AkkaTopic.Outside))
+        sentences.AddRange(Impairments(nodes, faults).Select(text => new AkkaSentence(AkkaTopic.Impairment, [], text)));
+        if (sentences.TrueForAll(sentence => sentence.Topic > AkkaTopic.Calm))
         {
             sentences.Add(Summary(nodes, sides));
         }
@@ -42,6 +45,29 @@ internal static class ClusterExplanation
         return sentences.Count == 1
             ? sentences
             : [.. sentences.DistinctBy(sentence => sentence.Text).OrderBy(sentence => (int)sentence.Topic).Take(MaxSentences)];
+    }
+
+    private static IEnumerable<string> Impairments(AkkaNode[] nodes, FaultPlan faults)
+    {
+        var living = nodes.Where(node => node.Life != "down").Select(node => node.Name).ToList();
+        var journals = faults.OfJournals.OfType<FaultAction.Journal>().Where(journal => living.Contains(journal.Node.Name));
+        foreach (var same in journals.GroupBy(journal => (journal.Fails, journal.Delay), journal => journal.Node.Name))
+        {
+            yield return same.Key.Fails
+                ? $"On {Listed(same)}, the lab makes the journal fail, so persistent actors there can neither write nor recover."
+                : $"On {Listed(same)}, the lab slows the journal by {Durations.Format(same.Key.Delay)}, and persistent actors wait for it.";
+        }
+
+        if (nodes.Where(node => node is { IsStale: false, View.OpenBreakers: [_, ..] }).Select(node => node.Name).ToList() is [_, ..] open)
+        {
+            yield return $"On {Listed(open)}, the journal's circuit breaker is open after repeated failures or timeouts. "
+                + "Until its reset-timeout is over, persistent actors there can neither write nor recover.";
+        }
+
+        if (!faults.Links.IsEmpty)
+        {
+            yield return $"The lab disturbs packets: {string.Join("; ", faults.Links)}.";
+        }
     }
 
     private static IEnumerable<AkkaSentence> SeparateClusters(List<ClusterSide> sides)

@@ -17,6 +17,10 @@ internal sealed class ClusterSide(List<NodeSnapshot> nodes)
     /// <summary>The members that block convergence by being unreachable.</summary>
     public string[] Unreachable => field ??= [.. Gossip.Blockers.Where(blocker => blocker.IsUnreachable).Select(blocker => blocker.Node)];
 
+    /// <summary>The members that are still Up, but have begun their coordinated shutdown.</summary>
+    public string[] ShuttingDown =>
+        field ??= [.. nodes.Where(node => node.IsShuttingDown && Member(node.Node)?.Status == "Up").Select(node => node.Node)];
+
     public bool IsDowned => Member(View.Node)?.Status == "Down";
 
     public static List<ClusterSide> Of(AkkaNode[] all)
@@ -47,6 +51,11 @@ internal sealed class ClusterSide(List<NodeSnapshot> nodes)
         a.Gossip.Members, member => Array.Exists(b.Gossip.Members, other => other.Uid == member.Uid && other.Node == member.Node));
 
     public GossipMember? Member(string node) => Array.Find(Gossip.Members, member => member.Node == node);
+
+    /// <summary>Where singletons belong, and where regions look for their coordinator.</summary>
+    public GossipMember? OldestWith(string? role) => Gossip.Members
+        .Where(member => member.Status is not ("Joining" or "WeaklyUp") && (role is null || member.Roles.Contains(role)))
+        .MinBy(member => member.UpNumber);
 
     public AkkaSentence Says(AkkaTopic topic, string text) => new(topic, Names, text);
 }

@@ -22,16 +22,23 @@ internal sealed class ClusterWatch
     /// <summary>The microseconds to add to a node's time, if the host knows them. Otherwise they are estimated.</summary>
     public Func<string, long>? ClockOffset { get; init; }
 
+    /// <summary>How many lines Akka has logged on all nodes.</summary>
+    public long LineCount => _chronicle.LineCount;
+
     /// <summary>The argument of this node's next <see cref="AkkaView.Snapshot"/>.</summary>
     public long CursorOf(string node) => _nodes.GetValueOrDefault(node)?.Cursor ?? 0;
 
     /// <summary>More than a frame has room for, the oldest first.</summary>
     public AkkaEvent[] EventsAfter(long number) => _chronicle.After(number);
 
+    /// <inheritdoc cref="Chronicle.LinesAfter"/>
+    public AkkaLogLine[] LinesAfter(long count) => _chronicle.LinesAfter(count);
+
     /// <param name="now">In microseconds, from any origin. The nodes' times are converted to this clock.</param>
     /// <param name="processes">All nodes, also those that are down.</param>
     /// <param name="fresh">The snapshots taken since the last call. A last one of a node that is down now still gives its news.</param>
-    public AkkaFrame Next(long now, IReadOnlyList<NodeFrame> processes, IReadOnlyList<NodeSnapshot> fresh)
+    /// <param name="faults">Those in force. Akka has no state that tells of a slow journal or link.</param>
+    public AkkaFrame Next(long now, IReadOnlyList<NodeFrame> processes, IReadOnlyList<NodeSnapshot> fresh, FaultPlan faults)
     {
         var heard = new List<Heard>();
         var steps = new List<EntityStep>();
@@ -49,7 +56,7 @@ internal sealed class ClusterWatch
         }
 
         var singletons = Views.Reuse(_last?.Singletons, _singletons.Next(now, nodes, heard));
-        var explanation = Views.Reuse(_last?.Explanation, ClusterExplanation.Of(now, nodes, singletons));
+        var explanation = Views.Reuse(_last?.Explanation, ClusterExplanation.Of(now, nodes, singletons, faults));
         var entities = _last?.Entities ?? [];
         if (steps.Count > 0)
         {
@@ -72,15 +79,10 @@ internal sealed class ClusterWatch
         node.Offset = ClockOffset?.Invoke(process) ?? Math.Min(node.Offset, now - snapshot.At);
         node.View = snapshot with { At = snapshot.At + node.Offset, News = null };
         _words.LearnNames(snapshot.Gossip);
-        if (snapshot.Resolver is not null)
-        {
-            node.Resolver = snapshot.Resolver;
-        }
-
         if (snapshot.News is { } news && news.Cursor != node.Cursor)
         {
             heard.AddRange(news.Events.Where(told => told.Number > node.Cursor)
-                .Select(told => new Heard(told.At + node.Offset, snapshot.Node, told, node.Resolver)));
+                .Select(told => new Heard(told.At + node.Offset, snapshot.Node, told)));
             steps.AddRange(news.Entities.Select(step => step with { At = step.At + node.Offset }));
             node.Cursor = news.Cursor;
         }
@@ -108,11 +110,8 @@ internal sealed class ClusterWatch
         public long Offset { get; set; } = long.MaxValue;
 
         public NodeSnapshot? View { get; set; }
-
-        /// <summary>Kept, since a resolver that has downed its own node is gone by the next snapshot.</summary>
-        public ResolverView? Resolver { get; set; }
     }
 }
 
-/// <summary>An event, with its time on the frame's clock, the node that reported it, and that node's resolver.</summary>
-internal sealed record Heard(long At, string Node, NodeEvent Event, ResolverView? Resolver);
+/// <summary>An event, with its time on the frame's clock, and the node that reported it.</summary>
+internal sealed record Heard(long At, string Node, NodeEvent Event);

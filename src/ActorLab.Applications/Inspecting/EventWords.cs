@@ -109,7 +109,7 @@ internal sealed class EventWords(Chronicle chronicle)
     {
         var (node, path) = (heard.Node, heard.Event.Subject);
         var label = RegionOf(path) is null ? LastPartOf(path) : "coordinator";
-        var name = Capitalized(SingletonName(path));
+        var name = Capitalized(SingletonName(path, heard.Event.Role));
         if (heard.Event.Detail == "started")
         {
             var clue = new LogClue("started singleton actor", $"{path}/", node);

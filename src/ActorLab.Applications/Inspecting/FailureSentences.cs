@@ -20,6 +20,7 @@ internal static class FailureSentences
         }
 
         var unreachable = new List<string>();
+        var isUnsettled = side.ShuttingDown.Length > 0;
         foreach (var member in side.Gossip.Members)
         {
             if (member.Status is "Down" or "Exiting")
@@ -33,13 +34,19 @@ internal static class FailureSentences
             }
             else if (Silence(side, member, Array.Find(processes, process => process.Name == member.Node)) is { } silence)
             {
+                isUnsettled = true;
                 yield return side.Says(AkkaTopic.Detector, silence);
             }
         }
 
         if (unreachable.Count > 0)
         {
-            yield return side.Says(AkkaTopic.Downing, $"{Suspicions(side, unreachable)} {Downing(side)}");
+            yield return side.Says(AkkaTopic.Downing, $"{Suspicions(side, unreachable)} {Downing(side, isUnsettled)}");
+        }
+        else if (side.View.Resolver is { IsResponsible: true, Case.Unreachable: var gone })
+        {
+            var text = $"The resolver of {side.View.Node} counts {Listed(gone)} as unreachable until the leader has removed that member.";
+            yield return side.Says(AkkaTopic.Downing, $"{text} {ResolverSentences.Countdown(side, isUnsettled)}");
         }
 
         foreach (var node in side.Nodes)
@@ -91,25 +98,12 @@ internal static class FailureSentences
             : $"{side.View.Node} sees {Listed(unreachable)} as unreachable.";
     }
 
-    private static string Downing(ClusterSide side) => (side.View.Settings.Downing, side.View.Resolver) switch
+    private static string Downing(ClusterSide side, bool isUnsettled) => (side.View.Settings.Downing, side.View.Resolver) switch
     {
         ("none", _) => "There is no downing provider, so an unreachable member stays until it returns, or you use cluster down.",
         ("auto-down", _) => "With auto-down, the leader downs such members after a fixed time, even if they are still running.",
-        (_, { DownsAllInMillis: { } millis } resolver) when millis < resolver.DecidesInMillis =>
-            $"The cluster keeps changing, so unless it heals, the resolver downs all members {In(millis)} (down-all-when-unstable).",
-        (_, { IsResponsible: true, DecidesInMillis: { } millis } resolver) =>
-            $"If nothing changes, its resolver ({resolver.Strategy}) {Plan(resolver.WouldDecide)} {In(millis)}.",
-        ("resolver", _) => "Only the resolver of a leader that is Up decides, once nothing has changed for stable-after.",
+        (_, not null) => ResolverSentences.Countdown(side, isUnsettled),
+        ("resolver", _) => "The split-brain resolver decides what happens.",
         (var provider, _) => $"The downing provider {provider} decides what happens.",
-    };
-
-    private static string Plan(string? decision) => decision switch
-    {
-        "DownUnreachable" => "downs the other side",
-        "DownReachable" => "downs its own side",
-        "DownAll" => "downs all members",
-        "DownIndirectlyConnected" => "downs the members that only some can reach",
-        "AcquireLeaseAndDownUnreachable" or "AcquireLeaseAndDownIndirectlyConnected" => "competes for the lease",
-        _ => "decides",
     };
 }

@@ -85,9 +85,12 @@ internal sealed class LoggedEvents(Chronicle chronicle)
             return null;
         }
 
-        var reason = _unstable.Remove(heard.Node)
-            ? "The network did not become stable within the time that down-all-when-unstable allows."
-            : ResolverWords.Reason(heard.Resolver?.Strategy ?? "", heard.Resolver?.Role, decision.Name);
+        var reason = _unstable.Remove(heard.Node) ? ResolverSentences.Instability : heard.Event.Resolver switch
+        {
+            null => "",
+            { Strategy: "lease-majority" } when decision.Name == "DownReachable" => "Its side did not get the lease.",
+            var resolver => ResolverSentences.Rule(heard.Node, resolver),
+        };
         var downed = Listed(decision.Downed.Select(name => name == heard.Node ? "itself" : name));
         return new AkkaEvent(AkkaEventKind.Decision, $"{heard.Node} downs {downed}", $"{decision.Sentence}. {reason}".TrimEnd());
     }

@@ -15,6 +15,13 @@ internal static class MembershipSentences
             yield break;
         }
 
+        if (side.ShuttingDown is [_, ..] stopping)
+        {
+            var text = $"{Listed(stopping, "is", "are")} shutting down, but still Up: a coordinated shutdown leaves the cluster only after "
+                + "its earlier phases, such as the hand-over of shards.";
+            yield return side.Says(AkkaTopic.Membership, text);
+        }
+
         if (Array.FindAll(side.Gossip.Members, member => member.Status != "Up") is { Length: > 0 } changing)
         {
             foreach (var same in changing.GroupBy(member => member.Status, member => member.Node))
@@ -115,7 +122,9 @@ internal static class MembershipSentences
 
         if (node.Joining is not { IsAskingSeeds: true } joining)
         {
-            return $"{name} waits to be welcomed into a cluster. If no welcome comes, it asks again after retry-unsuccessful-join-after.";
+            var absent = sides.Count == 0 ? ", but no running node is a member of one" : "";
+            return $"{name} waits to be welcomed into a cluster{absent}. If no welcome comes, it asks again after "
+                + "retry-unsuccessful-join-after.";
         }
 
         string[] seeds = [.. joining.Seeds.Where(seed => seed != name)];

@@ -44,6 +44,9 @@ internal static class Phrases
             ? LastPartOf(managerPath)[..^"Coordinator".Length]
             : null;
 
-    public static string SingletonName(string managerPath) =>
-        RegionOf(managerPath) is { } region ? $"the shard coordinator of {region}" : $"the singleton {LastPartOf(managerPath)}";
+    public static string SingletonName(string managerPath, string? role) =>
+        (RegionOf(managerPath) is { } region ? $"the shard coordinator of {region}" : $"the singleton {LastPartOf(managerPath)}")
+        + (role is null ? "" : $" (role {role})");
+
+    public static string WithRole(string? role) => role is null ? "" : $" with the role {role}";
 }

@@ -16,7 +16,7 @@ internal sealed class SingletonTracker
         {
             if (heard.Event.Kind == NodeEvent.Singleton)
             {
-                Find(heard.Event.Subject).Hear(heard);
+                Find(heard.Event.Subject, heard.Event.Role).Hear(heard);
             }
         }
 
@@ -24,12 +24,19 @@ internal sealed class SingletonTracker
         {
             foreach (var manager in node.View?.Singletons ?? [])
             {
-                Find(manager.Path).Managers.Add(new Manager(node, manager));
+                Find(manager.Path, manager.Role).Managers.Add(new Manager(node, manager));
             }
+        }
 
+        foreach (var node in nodes)
+        {
             foreach (var proxy in node.View?.Proxies ?? [])
             {
-                var singleton = Find(proxy.Singleton);
+                // A proxy can find a singleton although only one of the two names a role.
+                var managed = _singletons.FindAll(known => known.Path == proxy.Singleton && known.Managers.Count > 0);
+                var singleton = managed is [var only] && (proxy.Role is null || only.Role is null)
+                    ? only
+                    : Find(proxy.Singleton, proxy.Role);
                 singleton.Buffered = (singleton.Buffered ?? 0) + (proxy.Buffered ?? 0);
             }
         }
@@ -39,14 +46,16 @@ internal sealed class SingletonTracker
         return _singletons.ConvertAll(singleton => singleton.Conclude(now, isAnyUnread));
     }
 
-    private Tracked Find(string path)
+    private Tracked Find(string path, string? role)
     {
-        var singleton = _singletons.Find(known => known.Path == path);
+        var singleton = _singletons.Find(known => known.Path == path && known.Role == role);
         if (singleton is null)
         {
-            singleton = new Tracked(path);
+            singleton = new Tracked(path, role);
             _singletons.Add(singleton);
-            _singletons.Sort((a, b) => string.CompareOrdinal(b.Path, a.Path)); // the application's own come first
+
+            // The application's own come first.
+            _singletons.Sort((a, b) => a.Path == b.Path ? string.CompareOrdinal(a.Role, b.Role) : string.CompareOrdinal(b.Path, a.Path));
         }
 
         return singleton;
@@ -54,15 +63,18 @@ internal sealed class SingletonTracker
 
     private sealed record Manager(AkkaNode Node, ManagerView View);
 
-    private sealed class Tracked(string path)
+    private sealed class Tracked(string path, string? role)
     {
         private string[] _homes = [];
+        private HandOverOffer? _offer;
         private long? _startedAt;
         private long? _seenAt;
         private long? _missingSince;
         private long? _lastGapMillis;
 
         public string Path => path;
+
+        public string? Role => role;
 
         /// <summary>Collected anew for each frame.</summary>
         public List<Manager> Managers { get; } = [];
@@ -80,6 +92,7 @@ internal sealed class SingletonTracker
 
             _lastGapMillis = heard.At >= _missingSince ? (heard.At - _missingSince) / 1_000 : null;
             _startedAt = heard.At;
+            _offer = null;
             _missingSince = null;
         }
 
@@ -98,6 +111,11 @@ internal sealed class SingletonTracker
                 _missingSince ??= now; // a process that is killed or paused reports no stop
             }
 
+            if (running.Find(manager => manager.View.OffersTo is not null) is { } offering)
+            {
+                _offer = new HandOverOffer(offering.Node.Name, offering.View.OffersTo!);
+            }
+
             var phase = running switch
             {
                 [] when homes.Count > 0 || isAnyUnread => SingletonPhase.Unknown,
@@ -109,6 +127,8 @@ internal sealed class SingletonTracker
             _homes = Views.Reuse(_homes, homes.ConvertAll(manager => manager.Node.Name));
             var frame = new SingletonFrame(path, phase, _homes, Buffered ?? 0)
             {
+                Role = role,
+                Offer = _offer,
                 Next = next?.Node.Name,
                 MissingSince = _missingSince,
                 LastGapMillis = _lastGapMillis,

@@ -55,6 +55,9 @@ internal sealed class NodeJudges
     /// <inheritdoc cref="SingleInstanceJudge.HasEntities"/>
     public bool HasEntities => Locked(() => _instances.HasEntities);
 
+    /// <summary>The longest <see cref="ClusterSettingsReport.LongestWait"/> of any node so far.</summary>
+    public TimeSpan LongestWait => Locked(() => _views.All.Max(view => view.Settings?.LongestWait) ?? TimeSpan.Zero);
+
     public IReadOnlyList<KnownOverlap> Overlaps => Locked(() => _instances.Excused.ToList());
 
     /// <summary>What Akka's known gaps have done so far.</summary>

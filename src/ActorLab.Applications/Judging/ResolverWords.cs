@@ -36,40 +36,21 @@ internal static class ResolverWords
 
         List<string> downed = [.. addresses.Split(", ", StringSplitOptions.RemoveEmptyEntries).Select(nameOf).Order()];
         var names = string.Join(", ", downed);
-
-        // Akka counts a member that is already Down as unreachable, but not as a member.
-        var lost = int.TryParse(Between(line, ", [", "] unreachable of"), out var unreachable) ? unreachable : int.MaxValue;
-        var count = int.TryParse(Between(line, "unreachable of [", "]"), out var all) && lost < all ? $"{lost} of {all} members" : "others";
         var sentence = name switch
         {
             "" => $"{node} downs {names} by auto-down, whatever the other side does",
-            "DownUnreachable" => $"{node} cannot reach {count}; its own side stays, so it downs {names}",
-            "DownReachable" => $"{node} cannot reach {count}; its own side gives way, so it downs {names}",
+            "DownUnreachable" => $"{node} cannot reach {names}; its own side stays, so it downs {names}",
+            "DownReachable" => $"{node} cannot reach all members; its own side gives way, so it downs {names}",
             "DownAll" => $"{node} finds no side safe to keep, so it downs all: {names}",
-            _ => $"{node} finds members that some can reach and others cannot, so it downs {names}",
+            "AcquireLeaseAndDownUnreachable" => $"{node} cannot reach {names}; its side got the lease, so it downs {names}",
+            "AcquireLeaseAndDownIndirectlyConnected" =>
+                $"{node} takes some members for indirectly connected; it got the lease, so it downs {names}",
+            "ReverseDownIndirectlyConnected" =>
+                $"{node} takes some members for indirectly connected; it did not get the lease, so it downs {names}",
+            "DownIndirectlyConnected" => $"{node} takes some members for indirectly connected, so it downs {names}",
+            _ => $"{node} downs {names}",
         };
         return new Decision(at, node, downed, sentence) { Name = name };
-    }
-
-    /// <summary>The rule behind a decision, as a sentence; empty if the strategy is unknown.</summary>
-    public static string Reason(string strategy, string? role, string decision)
-    {
-        var members = role is null ? "members" : $"members of the role {role}";
-        return (strategy, decision) switch
-        {
-            ("down-all", _) => "The strategy down-all never keeps a side.",
-            ("lease-majority", _) => "The strategy lease-majority keeps the side that gets the lease.",
-            (_, "DownIndirectlyConnected") => "The resolver downs both ends of a broken link, because it cannot tell which is at fault.",
-            ("static-quorum", "DownAll") => "The strategy static-quorum keeps no side if there are enough members for two quorums.",
-            (_, "DownAll") when role is not null =>
-                $"The resolver keeps no side if no member has the role {role}, or if it cannot be sure that the other side would give way.",
-            (_, "DownAll") => "The resolver keeps no side if it cannot be sure that the other side would give way.",
-            ("keep-majority", _) => $"The strategy keep-majority keeps the side with more {members}; the lowest address breaks a tie.",
-            ("static-quorum", _) => $"The strategy static-quorum keeps a side that has at least quorum-size {members}.",
-            ("keep-oldest", _) => $"The strategy keep-oldest keeps the side with the oldest of the {members}, "
-                + "unless that one is alone against several and down-if-alone is on.",
-            _ => "",
-        };
     }
 
     /// <summary>The first text between two marks. A regular expression would be slow to start in a browser.</summary>

@@ -65,7 +65,7 @@ internal sealed class SingleInstanceJudge
                 _downedAt[told.Subject] = Math.Min(told.At, _downedAt.GetValueOrDefault(told.Subject, long.MaxValue));
                 break;
             case AgentEventKind.Started:
-                (_stays.GetValueOrDefault(told.Subject) ?? (_stays[told.Subject] = [])).Add(new Stay(life, told.At, told.Text));
+                (_stays.GetValueOrDefault(told.Subject) ?? (_stays[told.Subject] = [])).Add(new Stay(life, told.At, told.Home()));
                 _starts++;
                 HasEntities |= told.Subject.StartsWith(Reported.Entity, StringComparison.Ordinal);
                 break;
@@ -127,7 +127,7 @@ internal sealed class SingleInstanceJudge
     {
         var from = second.From;
         var to = Math.Min(first.To, second.To);
-        if (first.Life == second.Life)
+        if (first.Life == second.Life || first.Role != second.Role)
         {
             return;
         }
@@ -193,10 +193,13 @@ internal sealed class SingleInstanceJudge
             Pauses.Sum(pause => Math.Max(0, Math.Min(to, pause.To) - Math.Max(from, pause.From)));
     }
 
-    private sealed class Stay(Life life, long from, string parent)
+    private sealed class Stay(Life life, long from, (string Parent, string Role) home)
     {
         /// <summary>The name of its shard or manager.</summary>
-        public string Parent => parent;
+        public string Parent => home.Parent;
+
+        /// <summary>Akka keeps one instance for each cluster role.</summary>
+        public string Role => home.Role;
 
         public Life Life => life;
 

@@ -7,6 +7,9 @@ namespace ActorLab.Applications;
 /// </summary>
 internal static class StagedRun
 {
+    private const string ChangedRun =
+        "The lab's recording of it changed the run. The failure repeats without that recording, so the verdict and the trace stand.";
+
     /// <param name="reported">The run that has written the report.</param>
     /// <param name="job">What that run was asked to do.</param>
     /// <param name="pool">Does the job again.</param>
@@ -19,7 +22,6 @@ internal static class StagedRun
             return;
         }
 
-        job = job with { Inspection = Inspection.Repeatability };
         var failedAt = (long)(1e6 * (record.FailedAtSeconds ?? 0));
         var order = job.Report! with { ExpectedHash = record.TraceHash, StageTimes = [.. reported.Rows.Select(row => row.At), failedAt] };
         StormOutcome? again = null;
@@ -27,7 +29,7 @@ internal static class StagedRun
             async () => again = await pool.Do(job with { Report = order }, stopped).ConfigureAwait(false), stopped).ConfigureAwait(false);
         if (again?.Record.Folder is null)
         {
-            view.Remark($"The report has no stage. {trouble ?? again!.Record.NotKept ?? Repeatability.Difference(reported, again)}");
+            view.Remark($"The report has no stage. {trouble ?? again!.Record.NotKept ?? ChangedRun}");
         }
     }
 }

@@ -39,7 +39,7 @@ internal sealed class StageRecorder
     {
         while (_due.Count > 0)
         {
-            TakeSample();
+            _world.Observe(TakeSample);
         }
     }
 
@@ -59,7 +59,7 @@ internal sealed class StageRecorder
             return new Frame(sample.At, sample.Nodes, [.. sample.Faults.Cuts.Select(link => $"{link}")], [])
             {
                 IsApplication = true,
-                Akka = watch.Next(sample.At, sample.Nodes, snapshots) with { Entities = [] },
+                Akka = watch.Next(sample.At, sample.Nodes, snapshots, sample.Faults) with { Entities = [] },
             };
         });
     }

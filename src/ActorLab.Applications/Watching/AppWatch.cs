@@ -17,7 +17,9 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
     private const int MaxText = 160;
 
     private readonly WholeCluster _cluster = new();
+    private readonly LastingOutages _outages = new();
     private KeptWrites _writes = new(startsEmpty, staleFor);
+    private long? _healthySince;
 
     public RequestLog Requests { get; } = new();
 
@@ -39,6 +41,7 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
         var (node, text) = pending.Request;
         var millis = (now - pending.Began) / 1000.0;
         Requests.Add(new(now, node, SafeText.Shorten(text, MaxText), outcome, SafeText.Shorten(answer, MaxText), millis), pending.Began);
+        _outages.Ended(pending, now, outcome);
         if (outcome == Outcome.Ok)
         {
             _writes.Answered(pending, now, reply, _cluster.CalmSince);
@@ -49,9 +52,13 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
     /// <param name="now">The time.</param>
     /// <param name="views">One for each living process, paused or not.</param>
     /// <param name="hasFaults">Whether a cut, a pause or another fault acts on those. A node that is down does not count.</param>
-    public void Look(long now, IReadOnlyList<SeenCluster> views, bool hasFaults)
+    /// <param name="isAnyDown">Requests may need that node, so no outage counts as broken meanwhile.</param>
+    public void Look(long now, IReadOnlyList<SeenCluster> views, bool hasFaults, bool isAnyDown)
     {
         _cluster.Look(now, views, hasFaults);
+        _healthySince = _cluster.CalmSince is null || isAnyDown ? null : _healthySince ?? now;
+        _outages.RecoversWithin = AppRuns.RecoveryFor(judges.LongestWait);
+        _outages.Look(_healthySince);
         Requests.Advance(now);
     }
 
@@ -67,6 +74,7 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
             },
             _writes.Verdict(now),
             _cluster.Verdict,
+            _outages.Verdict(now),
         ];
     }
 }

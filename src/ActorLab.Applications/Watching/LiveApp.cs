@@ -154,7 +154,7 @@ internal sealed class LiveApp
                 }
             }
 
-            _watch.Look(TraceRing.Now, views, HasFaults());
+            _watch.Look(TraceRing.Now, views, HasFaults(), isAnyDown: !statuses.All(status => IsAlive(status.Node)));
         }
     }
 
@@ -189,8 +189,10 @@ internal sealed class LiveApp
             }
 
             var value = order.F is "add" or "write" or "enqueue" ? $"{order.Value}" : "";
+            var isOperation = _app.Application.Workloads.Any(known => known.Name == order.Workload && known.Kind == WorkloadKind.Operation);
             var request = new WatchedRequest(client.Node.Name, $"{order.F} {order.Key} {value}".TrimEnd())
             {
+                Kind = isOperation ? order.Workload : $"{order.F} {order.Workload}",
                 Key = judged is null ? null : order.Key,
                 IsOfSet = judged?.Kind == WorkloadKind.Set,
                 Adds = order.F == "add" ? order.Value : null,

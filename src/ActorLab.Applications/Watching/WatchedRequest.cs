@@ -5,6 +5,9 @@ namespace ActorLab.Applications;
 /// <param name="Text">For people, such as <c>add account-3 5</c>.</param>
 internal sealed record WatchedRequest(string Node, string Text)
 {
+    /// <summary>What it asks for, without its arguments, such as <c>add account</c>.</summary>
+    public required string Kind { get; init; }
+
     /// <summary>The counter or set that it adds to or reads.</summary>
     public string? Key { get; init; }
 

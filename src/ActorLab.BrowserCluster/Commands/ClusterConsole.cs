@@ -23,6 +23,7 @@ internal sealed class ClusterConsole
         _reach = reach;
         _moment = now.Number;
         var verdict = FaultSyntax.Verdict with { Parameters = [FaultSyntax.Verdict.Parameters[0].Optional()], Example = "live verdict" };
+        var tail = LogSyntax.Tail with { Parameters = [LogSyntax.Grep, LogSyntax.OfNodes, LogSyntax.Lines.Or(40)] };
         var inspector = new InspectorPalettes(new InProcessCluster(() => now.Akka, node => reach()[node].View));
         var actor = inspector.Actor;
         _acting.Add(actor.Commands.Single(command => command.Name == "crash"));
@@ -47,6 +48,7 @@ internal sealed class ClusterConsole
                 With(LinkSyntax.Show, c => c.Table(LinkSyntax.Columns, now.Faults.Links.Select(LinkSyntax.RowOf))),
             ]),
             new Palette("journal", JournalSyntax.Summary, [.. PlanCommands.OnJournals.Select(Acts)]),
+            new Palette("log", LogSyntax.Summary, [With(tail, c => ShowLog(c, now)), With(LogSyntax.Peek, c => ShowLog(c, now))]),
             new Palette("live", "The verdict.", [With(verdict, c => VerdictTable.Show(c, now.Verdicts, ClusterMoment.NameOf))]),
             requests,
         ]);
@@ -96,6 +98,23 @@ internal sealed class ClusterConsole
         },
     };
 
+    private static void ShowLog(CommandContext c, ClusterMoment now)
+    {
+        const string source = "akka";
+        var wanted = now.Path().SelectMany(moment => moment.Lines)
+            .Where(line => LogSyntax.IsWanted(c, line.Node, line.Level, source, line.Text)).ToList();
+        var shown = wanted.TakeLast((int)c.Integer("lines")).ToList();
+        if (shown.Count < wanted.Count || wanted.Count == 0)
+        {
+            c.Line(wanted.Count == 0 ? "No line matches." : $"The last {shown.Count:N0} of {wanted.Count:N0} lines:", Tone.Dim);
+        }
+
+        foreach (var line in shown)
+        {
+            LogSyntax.Show(c, ClusterMoment.NameOf(line.At), line.Node, line.Level, source, line.Text);
+        }
+    }
+
     private Command Acts(ActingCommand acting)
     {
         var command = With(acting.Syntax, c => acting.Act(_reach(), c));
@@ -111,9 +130,10 @@ internal sealed class ClusterConsole
 
     private static string? WhyAbsent(string palette, string command) => (palette, command) switch
     {
-        (_, "tail") or ("log", _) or ("cluster", "status" or "leader") => "is for a cluster of processes. Here the stage shows that.",
+        (_, "tail") or ("cluster", "status" or "leader") => "is for a cluster of processes. Here the stage shows that.",
         ("live", "spec") => "is for a cluster. Here the button Save as spec does that.",
-        ("journal", "show") or ("fault", _) or ("partition", "flap") => "needs a cluster of processes: lab up --run akka starts one.",
+        ("journal", "show") or ("fault", _) or ("log", "export") or ("partition", "flap") =>
+            "needs a cluster of processes: lab up --run akka starts one.",
         _ => null,
     };
 }

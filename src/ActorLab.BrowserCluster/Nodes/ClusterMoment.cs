@@ -21,7 +21,7 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         Verdicts = cluster.Users.Verdicts(Time);
         if (cluster.Customers.Answers is { } answers)
         {
-            Verdicts = [.. Verdicts, answers.Verdict(Time)];
+            Verdicts = [.. Verdicts.Where(verdict => verdict.Name != Recovery.Name), answers.Verdict(Time)]; // it demands more
         }
 
         Periods = requests.Periods;
@@ -30,6 +30,8 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         TraceHash = cluster.Loop.TraceHash;
         News = cluster.Inspector.EventsAfter(before?.LastEvent ?? 0);
         LastEvent = News.Length > 0 ? News.Max(told => told.Number) : before?.LastEvent ?? 0;
+        Lines = cluster.Inspector.LinesAfter(before?.LineCount ?? 0);
+        LineCount = cluster.Inspector.LineCount;
         Marks = MarksAfter(before?.Marks ?? []);
         cluster.Waiting.ForEach(reply => reply.Poll(cluster.Loop.Now));
         Answered = [.. cluster.Waiting.Where(reply => !reply.IsWaiting)];
@@ -65,6 +67,9 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     /// <summary>The events since the moment before.</summary>
     public AkkaEvent[] News { get; }
 
+    /// <summary>What Akka has logged since the moment before.</summary>
+    public AkkaLogLine[] Lines { get; }
+
     /// <summary>The named moments of the time line up to here, the newest first.</summary>
     public Cached<EventFrame>[] Marks { get; }
 
@@ -81,6 +86,8 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     public Reply[] Answered { get; }
 
     private long LastEvent { get; }
+
+    private long LineCount { get; }
 
     public static string NameOf(long time) => FormattableString.Invariant($"{time / 1e6:0.0} s");
 

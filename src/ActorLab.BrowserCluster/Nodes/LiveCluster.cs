@@ -130,13 +130,13 @@ internal sealed class LiveCluster
     {
         var living = Nodes.Where(node => !node.Process.IsDead).ToList();
         living.FindAll(node => node.Life == "running").ForEach(TakeSnapshot);
-        var frame = Inspector.Next(Reported.Now, [.. Nodes.Select(node => new NodeFrame(node.Name, node.Life))], _snapshots);
+        var frame = Inspector.Next(Reported.Now, [.. Nodes.Select(node => new NodeFrame(node.Name, node.Life))], _snapshots, Faults);
         _snapshots.Clear();
 
         var hasFaults = !Faults.Links.IsEmpty || !Faults.OfJournals.IsEmpty || living.Exists(node => node.IsDisturbed)
             || Faults.Cuts.Any(cut => !this[cut.From.Name].Process.IsDead && !this[cut.To.Name].Process.IsDead);
         _judges.IsDisturbed |= hasFaults || living.Count < Nodes.Count;
-        Users.Look(frame.Now, [.. frame.Nodes.Where(node => node.Life != "down").Select(ViewOf)], hasFaults);
+        Users.Look(frame.Now, [.. frame.Nodes.Where(node => node.Life != "down").Select(ViewOf)], hasFaults, living.Count < Nodes.Count);
         Customers.Serving = living.FindAll(Serves);
         return frame with
         {

@@ -68,6 +68,11 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
     public Reply Obey(string line)
     {
         var commands = Commands;
+        if (Playground.Commands.HelpFor(line, commands.Palettes) is { } help)
+        {
+            return help;
+        }
+
         if (commands.OnlyReads(line))
         {
             return commands.Run(line);

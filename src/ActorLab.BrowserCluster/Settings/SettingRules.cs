@@ -46,6 +46,13 @@ internal static class SettingRules
         "akka.cluster.client.", "akka.cluster.metrics.", "akka.cluster.discovery.", "akka.http.", "akka.kafka.",
     ];
 
+    private static readonly Type[] OfModules =
+    [
+        typeof(Config), typeof(Akka.Remote.RemoteSettings), typeof(Akka.Cluster.Cluster), typeof(Akka.Persistence.Persistence),
+        typeof(Akka.Cluster.Tools.Singleton.ClusterSingleton), typeof(Akka.Cluster.Sharding.ClusterSharding),
+        typeof(Akka.DistributedData.DistributedData),
+    ];
+
     public static Config OfBrowser { get; } = ConfigurationFactory.FromResource("browser.hocon", typeof(SettingRules).Assembly);
 
     public static Config OfBank { get; } = BankSettings.Fallback;
@@ -109,7 +116,10 @@ internal static class SettingRules
     {
         try
         {
-            return (name.Contains(',') ? Type.GetType(name) : typeof(Config).Assembly.GetType(name)) is not null;
+            // Akka looks for a name without an assembly in the module that reads the setting.
+            return name.Contains(',')
+                ? Type.GetType(name) is not null
+                : Array.Exists(OfModules, type => type.Assembly.GetType(name) is not null);
         }
         catch (Exception error) when (error is ArgumentException or IOException)
         {

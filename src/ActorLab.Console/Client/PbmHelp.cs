@@ -40,6 +40,24 @@ public static class PbmHelp
         yield return Line("help <palette> lists its commands; <palette> <command> --help explains one.");
     }
 
+    /// <summary>Help on a palette or one of its commands; without words, on all palettes.</summary>
+    /// <exception cref="BadInput">There is no such palette or command.</exception>
+    internal static IEnumerable<Output> On(List<string> words, PaletteSet palettes)
+    {
+        if (words is [] || (words is [All] && palettes.Palettes.All(known => known.Name != All)))
+        {
+            return OfLab(palettes);
+        }
+
+        if (words is [var only])
+        {
+            return Of(palettes.Find(only));
+        }
+
+        var (palette, command) = palettes.Find(words[0], words[1]);
+        return Of(palette, command);
+    }
+
     /// <summary>One screen: a line for each palette that is of use now.</summary>
     internal static IEnumerable<Output> InShort(PaletteSet palettes, IReadOnlyList<string> inUse)
     {

@@ -99,16 +99,7 @@ public sealed class PbmSession(PbmClient client, PbmIo io)
         {
             return Help(PbmHelp.InShort(palettes, inUse));
         }
-        if (words is [] || (words is [PbmHelp.All] && palettes.Palettes.All(known => known.Name != PbmHelp.All)))
-        {
-            return Help(PbmHelp.OfLab(palettes));
-        }
-        if (words.Count == 1)
-        {
-            return Help(PbmHelp.Of(palettes.Find(words[0])));
-        }
-        var (palette, command) = palettes.Find(words[0], words[1]);
-        return Help(PbmHelp.Of(palette, command));
+        return Help(PbmHelp.On(words, palettes));
     }
 
     /// <summary>The only command of a process needs one palette of many, unless it is unknown and the others have to be searched.</summary>

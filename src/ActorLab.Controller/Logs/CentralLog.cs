@@ -9,7 +9,7 @@ namespace ActorLab.Lab;
 /// </summary>
 internal sealed class CentralLog : IAsyncDisposable
 {
-    public const int MaxLinesPerNode = 10_000;
+    public const int MaxLinesPerNode = LogSyntax.MaxLines;
 
     private static readonly TimeSpan PollEvery = TimeSpan.FromSeconds(1);
 

@@ -7,6 +7,11 @@ namespace ActorLab.Lab;
 /// <summary>Asks the nodes about their actor systems.</summary>
 internal sealed class AkkaSurvey(NodeSurvey survey, NodeClient client) : IAkkaSurvey
 {
+    /// <param name="running">The nodes whose processes run.</param>
+    public static CommandFailed NoAnswer(IEnumerable<string> running) => new(running.ToList() is [_, ..] names
+        ? $"No answer came in time from {string.Join(", ", names)}, although each is running. This machine may be busy: try again."
+        : "No node is running. node list shows their processes.");
+
     public Task<T> Ask<T>(string? node, string question, CancellationToken stopped)
         where T : class => client.Read<T>(survey.Asked(node), $"akka/{question}", stopped);
 
@@ -21,7 +26,7 @@ internal sealed class AkkaSurvey(NodeSurvey survey, NodeClient client) : IAkkaSu
         var silent = all.Where(one => one.Answer is null).Select(one => one.Node.Name).ToList();
         if (silent.Count == all.Count)
         {
-            throw new CommandFailed("No node answers. node list shows their processes.");
+            throw NoAnswer(all.Select(one => one.Node));
         }
 
         if (silent.Count > 0)
@@ -37,10 +42,13 @@ internal sealed class AkkaSurvey(NodeSurvey survey, NodeClient client) : IAkkaSu
         node is null ? WidestView(stopped) : client.Status(survey.Asked(node), stopped);
 
     /// <summary>The node that reaches most members: one that has just started may know nobody yet.</summary>
-    private async Task<NodeStatus> WidestView(CancellationToken stopped) =>
-        (await survey.Statuses(stopped).ConfigureAwait(false))
-            .Select(status => status.Answer)
-            .OfType<NodeStatus>()
-            .MaxBy(status => status.Members.Count(member => member.Reachable))
-        ?? throw new CommandFailed("No node answers. node list shows their processes.");
+    private async Task<NodeStatus> WidestView(CancellationToken stopped)
+    {
+        var all = await survey.Statuses(stopped).ConfigureAwait(false);
+        return all.Select(one => one.Answer).OfType<NodeStatus>().MaxBy(status => status.Members.Count(member => member.Reachable))
+            ?? throw NoAnswer(all.Select(one => one.Node));
+    }
+
+    private static CommandFailed NoAnswer(IEnumerable<NodeInfo> nodes) =>
+        NoAnswer(nodes.Where(node => node.Life == NodeLife.Running).Select(node => node.Name));
 }

@@ -13,8 +13,8 @@ namespace ActorLab.Lab;
 /// Collects the snapshots of a lab's processes, in rounds. Pages and commands share each round, there are at most two a second, and
 /// there are none while nobody looks.
 /// </summary>
-internal sealed class LabInspector(Supervisor supervisor, NodeSurvey survey, NodeClient client, ILogger log, CancellationToken ended)
-    : IInspectedCluster
+internal sealed class LabInspector(
+    Supervisor supervisor, NodeSurvey survey, NodeClient client, FaultPlans faults, ILogger log, CancellationToken ended) : IInspectedCluster
 {
     /// <summary>A node's first snapshot can exceed the time limit, because its code has yet to be compiled.</summary>
     private const int FailuresUntilSilent = 2;
@@ -145,7 +145,8 @@ internal sealed class LabInspector(Supervisor supervisor, NodeSurvey survey, Nod
             .Where(node => node.Failures < FailuresUntilSilent).Select(node => node.AnsweredQuestionAt).Append(_roundAt).Min();
         lock (_gate)
         {
-            _latest = _watch.Next(TraceRing.Now, infos.ConvertAll(info => new NodeFrame(info.Name, LifeOf(info))), fresh);
+            var processes = infos.ConvertAll(info => new NodeFrame(info.Name, LifeOf(info)));
+            _latest = _watch.Next(TraceRing.Now, processes, fresh, faults.Current);
             return new Round(_latest, oldest);
         }
     }

@@ -16,7 +16,7 @@ internal sealed class LiveLab : IAsyncDisposable
     {
         _folder = lab.Folder;
         _diary = lab.Diary;
-        Inspector = new LabInspector(lab.Supervisor, lab.Survey, lab.Nodes, lab.Log, _ended.Token);
+        Inspector = new LabInspector(lab.Supervisor, lab.Survey, lab.Nodes, lab.Faults, lab.Log, _ended.Token);
         Source = sourceFor(this);
         Judge = new LiveJudge(lab.Board, lab.Folder, lab.Machines, lab.Diary, plan => Describe(plan, lab.Board), _ended.Token)
         {

@@ -9,7 +9,6 @@ internal sealed class LogPalette(CentralLog logs)
 {
     private const string Off = "off";
 
-    private static readonly string[] Levels = ["debug", "info", "warn", "error"];
     private static readonly TimeSpan FollowPause = TimeSpan.FromMilliseconds(250);
 
     public Palette Palette => new("log", LogSyntax.Summary,
@@ -18,27 +17,17 @@ internal sealed class LogPalette(CentralLog logs)
         {
             Parameters =
             [
-                Parameter.Text("grep", "only lines whose text, source or level contains this, ignoring case", 200).AsSwitch(),
-                Parameter.NodeList("node", "only lines of these nodes").AsSwitch(),
+                LogSyntax.Grep,
+                LogSyntax.OfNodes,
                 LogSyntax.Request,
-                Parameter.Integer("lines", "how many").AsSwitch().Between(0, CentralLog.MaxLinesPerNode).Or(40),
+                LogSyntax.Lines.Or(40),
                 Parameter.Flag("follow", "keep showing new lines, for up to an hour"),
             ],
             Example = "log tail --grep leader",
             TimeLimit = TimeSpan.FromHours(1),
             Handler = Tail,
         },
-        new Command("peek", "Shows the last warnings and errors of all nodes, or the last lines of another level and above.")
-        {
-            Parameters =
-            [
-                Parameter.Choice("level", "the lowest level to show", Levels).AsSwitch().Or("warn"),
-                Parameter.NodeList("node", "only lines of these nodes").AsSwitch(),
-                Parameter.Integer("lines", "how many").AsSwitch().Between(0, CentralLog.MaxLinesPerNode).Or(20),
-            ],
-            Example = "log peek --level error",
-            Handler = Tail,
-        },
+        LogSyntax.Peek with { Handler = Tail },
         new Command("export", "Sends logs and request traces to an OpenTelemetry collector. Without an endpoint, shows how that is going.")
         {
             Parameters = [Parameter.Text("endpoint", $"the collector's base URL for OTLP over HTTP, or {Off}", 500).Optional()],
@@ -84,10 +73,8 @@ internal sealed class LogPalette(CentralLog logs)
     }
 
     private static bool IsWanted(CommandContext c, LogLine line) =>
-        (!c.Has("node") || c.Nodes("node").Contains(line.Node))
-        && (c.TextOrNull("level") is not { } level || Array.IndexOf(Levels, line.Level) >= Array.IndexOf(Levels, level))
-        && (c.TextOrNull("request") is not { } request || line.Request == request)
-        && (c.TextOrNull("grep") is not { } text || $"{line.Level} {line.Source} {line.Text}".Contains(text, StringComparison.OrdinalIgnoreCase));
+        LogSyntax.IsWanted(c, line.Node, line.Level, line.Source, line.Text)
+        && (c.TextOrNull("request") is not { } request || line.Request == request);
 
     private static async Task Show(CommandContext c, IEnumerable<LogLine> lines, CancellationToken stopped)
     {

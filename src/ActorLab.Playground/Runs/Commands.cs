@@ -31,6 +31,21 @@ internal static class Commands
         return (call.Palette, call.Command, new CommandContext(arguments, _ => { }));
     }
 
+    /// <returns>Null unless the line asks for help, as it would in <c>pbm</c>.</returns>
+    /// <exception cref="BadInput">It names a palette or a command that does not exist here.</exception>
+    public static Reply? HelpFor(string line, PaletteSet palettes)
+    {
+        var words = WordsOf(line);
+        if (!words.Take(2).Contains("help") && !words.Contains("--help"))
+        {
+            return null;
+        }
+
+        var reply = new Reply("");
+        reply.Outputs.AddRange(PbmHelp.On([.. words.Where(word => word is not ("help" or "--help")).Take(2)], palettes));
+        return reply;
+    }
+
     public static List<string> WordsOf(string line)
     {
         var words = CommandLine.Split(line);
@@ -45,7 +60,7 @@ internal static class Commands
         ("model", _) => "is for lessons and a lab's console. Here you choose each step under Be the network.",
         ("live", "spec") => "is for a cluster. Here the button Save as spec does that.",
         ("live", "actor") => "is for a cluster. Here a click on an actor shows its state.",
-        ("cluster" or "actor" or "remote" or "sharding" or "scenario" or "fault" or "trace" or "log" or "lesson", _)
+        ("cluster" or "actor" or "remote" or "cluster-sharding" or "scenario" or "fault" or "trace" or "log" or "lesson", _)
             or ("node", "stop" or "starve" or "invite" or "forget")
             or ("live", "link" or "close" or "load" or "break" or "plan")
             or ("clocks", "source" or "compare")

@@ -21,6 +21,8 @@ internal sealed record Answer(bool? Holds, string Sentence)
 /// <param name="progress">Told how far the search is.</param>
 internal sealed class Question(CheckerSetup checker, IReadOnlyList<string> moves, Action<CheckProgress> progress)
 {
+    public const string NoDecision = "No role of this scenario learns a decision, so none can be looked for.";
+
     /// <summary>About what fits into the memory of a tab, and into a minute or two.</summary>
     public long MaxWorlds { get; init; } = 1_000_000;
 
@@ -117,7 +119,7 @@ internal sealed class Question(CheckerSetup checker, IReadOnlyList<string> moves
     private (CheckResult Result, List<string> Way) SearchDecisions(Func<string, bool> isGoal)
     {
         var scenario = checker.Target.Scenario;
-        var decision = scenario?.Decision ?? throw new BadInput("Nothing is decided in this scenario.");
+        var decision = scenario?.Decision ?? throw new BadInput(NoDecision);
         var goal = new Property.Always("goal", "", world =>
             !world.Addresses.Any(address => decision(world.StateAt(address)) is { } value && isGoal($"{value}")));
         return Search(checker with { Target = checker.Target with { Scenario = scenario with { Properties = [goal] } } }, [goal.Name]);

@@ -19,7 +19,7 @@ internal sealed class Valencies
             Forget();
             var scenario = CheckerSetup.Of(algorithms, setup).Target.Scenario is { Decision: not null } deciding
                 ? deciding
-                : throw new BadInput("Nothing is decided in this scenario.");
+                : throw new BadInput(Question.NoDecision);
             _known = (key, ValencyMap.Of(scenario, progress) ?? throw new BadInput(
                 $"Valencies are not known: there are more than {ValencyMap.MaxWorlds:N0} worlds, or a step fails. Try smaller settings."));
         }

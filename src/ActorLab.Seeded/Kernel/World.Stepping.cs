@@ -59,8 +59,7 @@ internal sealed partial class World
         if (Breakpoint is var (at, reached) && _now >= at.Ticks)
         {
             Breakpoint = null;
-            _inStep.ClockReads = 0; // or what reads the clock here could move it
-            reached();
+            Observe(reached);
             return null;
         }
 

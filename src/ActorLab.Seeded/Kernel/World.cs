@@ -20,6 +20,7 @@ internal sealed partial class World
     private readonly ManualResetEventSlim _finished = new();
     private readonly ulong _seed;
     private (long Step, long Draws, long ClockReads, long Spins) _inStep;
+    private bool _isObserving;
 
     /// <summary>Linux gives no process so high an id, so none of them can be taken for a real one.</summary>
     private int _lastProcessId = 5_000_000;
@@ -189,6 +190,22 @@ internal sealed partial class World
         }
     }
 
+    /// <summary>Does work that only watches the run. Its reads of the clock do not move time, and its random draws are not missed.</summary>
+    public void Observe(Action work)
+    {
+        var (inStep, wasObserving) = (_inStep, _isObserving);
+        _isObserving = true;
+        _inStep.Spins = 0;
+        try
+        {
+            work();
+        }
+        finally
+        {
+            (_inStep, _isObserving) = (inStep, wasObserving);
+        }
+    }
+
     /// <summary>Ends the run because of the call that is being made.</summary>
     /// <param name="does">What the call does, such as <c>opens a socket</c>.</param>
     /// <param name="advice">What to do instead; null for <see cref="UsualAdvice"/>.</param>
@@ -217,6 +234,11 @@ internal sealed partial class World
     /// </summary>
     public long ReadClock()
     {
+        if (_isObserving)
+        {
+            return _now;
+        }
+
         if (++_inStep.ClockReads == MaxClockReads)
         {
             throw Escape("waits for the clock in a loop", "use Task.Delay or Thread.Sleep");

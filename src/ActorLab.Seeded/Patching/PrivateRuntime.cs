@@ -29,12 +29,12 @@ internal static class PrivateRuntime
     /// <param name="cache">Where copies are kept.</param>
     /// <param name="making">Called before a copy is made, with its folder.</param>
     /// <param name="precompile">Takes the path of a patched library, and gives it its machine code back; null to go without.</param>
-    /// <param name="more">Hooks beside the usual ones.</param>
+    /// <param name="hooks">The methods to divert; null for those of the simulated machine.</param>
     /// <returns>The copy's <c>dotnet</c>.</returns>
     /// <exception cref="CannotSimulate">This .NET lacks a hooked method, or the folder cannot be written.</exception>
-    public static string Require(string cache, Action<string> making, Action<string>? precompile = null, params IEnumerable<HookSite> more)
+    public static string Require(string cache, Action<string> making, Action<string>? precompile = null, List<HookSite>? hooks = null)
     {
-        var hooks = Hooks.For(Environment.Version, isUnix: !OperatingSystem.IsWindows()).Select(hook => hook.Site).Concat(more).ToList();
+        hooks ??= [.. Hooks.For(Environment.Version, isUnix: !OperatingSystem.IsWindows()).Select(hook => hook.Site)];
         var frameworks = string.Join(' ', InstalledFrameworks());
         var identity = $"{Revision} {precompile is null} {typeof(object).Module.ModuleVersionId} {frameworks} {string.Join(' ', hooks)}";
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(identity)))[..12];

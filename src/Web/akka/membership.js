@@ -12,7 +12,8 @@ const DECISIONS = {
   DownUnreachable: "this side stays",
   DownReachable: "this side gives way",
   DownAll: "all nodes are downed",
-  DownIndirectlyConnected: "partly connected nodes are downed",
+  AcquireLeaseAndDownUnreachable: "the lease decides",
+  AcquireLeaseAndDownIndirectlyConnected: "the lease decides",
 };
 
 /** @type {(share: number, kind: string) => HTMLElement} */
@@ -57,10 +58,11 @@ function gossipLine({ gossip: { hasConverged, blockers, version } }) {
 /** @param {Snapshot} view Only the resolver of each side's leader acts. */
 function resolverBox({ resolver }) {
   if (!resolver?.isResponsible || resolver.decidesInMillis === undefined) return undefined;
-  const { strategy, decidesInMillis, stableAfterMillis, wouldDecide, downsAllInMillis = Infinity } = resolver;
+  const { strategy, role, decidesInMillis, stableAfterMillis, wouldDecide = "", downsAllInMillis = Infinity } = resolver;
+  const outcome = DECISIONS[wouldDecide] ?? (resolver.case && `it downs ${resolver.case.downs.join(", ")}`);
   return make("div", { "class": "resolver", "data-part": "resolver" },
-    make("p", {}, `${strategy} decides in `, make("b", {}, seconds(decidesInMillis))), meter(decidesInMillis / stableAfterMillis, "warn"),
-    wouldDecide && make("p", {}, "as it stands, ", make("b", {}, DECISIONS[wouldDecide] ?? wouldDecide)),
+    make("p", {}, `${strategy}${role ? ` (role ${role})` : ""} decides in `, make("b", {}, seconds(decidesInMillis))), meter(decidesInMillis / stableAfterMillis, "warn"),
+    outcome && make("p", {}, "as it stands, ", make("b", {}, outcome)),
     downsAllInMillis < decidesInMillis && make("b", {}, `but it is unstable, and downs all in ${seconds(downsAllInMillis)}`));
 }
 

@@ -13,10 +13,12 @@ const MAX_TILES = 24;
 const IDLE_STATES = ["Start", "Younger", "End"];
 
 /** @type {(manager: import("../run/frames.js").ManagerView, margin: number) => HTMLElement} */
-function singletonChip({ path, state, runs, waitsFor, startsInMillis }, margin) {
+function singletonChip({ path, role, state, runs, waitsFor, startsInMillis }, margin) {
   const wait = startsInMillis === undefined ? waitsFor && `waits for ${waitsFor}` : `starts within ${seconds(startsInMillis)}`;
-  return make("div", { "class": `singleton ${runs ? "runs" : ""}`, "data-resident": runs && path, "data-part": singletonPart(path) },
-    make("b", {}, `${runs ? "★" : "☆"} ${singletonName(path)}`),
+  const name = singletonName(path, role);
+  return make("div", { "class": `singleton ${runs ? "runs" : ""}`, "data-resident": runs && (role ? `${path} ${role}` : path),
+    "data-part": singletonPart(path) },
+    make("b", {}, `${runs ? "★" : "☆"} ${name}`),
     (state !== "Oldest" || !runs) && ` ${[state, wait].filter(Boolean).join(": ")}`,
     startsInMillis !== undefined && meter(startsInMillis / margin, "warn"));
 }
@@ -52,7 +54,8 @@ export class RegionBox {
     const contents = `${counted(shardCount, "shard")}, ${number(entities)} ${entities === 1 ? "entity" : "entities"}`;
     this.#region = region;
     say(this.#title, `${name}: ${isProxy ? "only a proxy" : contents}`);
-    say(this.#trouble, [!coordinator && "no coordinator", buffered && `buffers ${counted(buffered, "message")}`].filter(Boolean).join("; "));
+    const troubles = [!coordinator && "has not found its coordinator", buffered && `buffers ${counted(buffered, "message")}`];
+    say(this.#trouble, troubles.filter(Boolean).join("; "));
     this.#tiles = new Map(shards.map(({ id }) => [id, this.#tiles.get(id) ?? this.#newTile(name, id)]));
     update(this.#shelf, [shardCount, ...this.#tiles.keys()], () =>
       [...this.#tiles.values(), shardCount > shards.length && `and ${shardCount - shards.length} more`]);

@@ -16,8 +16,8 @@ const LESSON_CARD = 150;
 const MOVE_MS = 900;
 
 /** @type {(singleton: import("../run/frames.js").SingletonFrame, now: number) => unknown} */
-function singletonNote({ path, phase, homes, buffered, missingSince, lastGapMillis }, now) {
-  const name = make("b", {}, singletonName(path));
+function singletonNote({ path, role, phase, homes, buffered, missingSince, lastGapMillis }, now) {
+  const name = make("b", {}, singletonName(path, role));
   if (phase === "duplicated") return make("p", { class: "bad" }, name, ` runs on ${homes.join(" and ")} at once`);
   if (missingSince !== undefined) {
     return make("p", { class: "bad" }, name, ` has run nowhere for ${seconds((now - missingSince) / 1000)}`,

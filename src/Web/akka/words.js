@@ -8,8 +8,9 @@ export const phiOf = ({ phi }) => phi >= MAX_PHI ? `>${MAX_PHI}` : phi.toFixed(1
 /** @param {number} millis */
 export const seconds = millis => `${Math.ceil(Math.max(0, millis) / 1000)}\u00a0s`;
 
-/** @param {string} path Of a singleton's manager. */
-export const singletonName = path => path.replace(/.*\//, "").replace(/(?<=.)Coordinator$/, " coordinator");
+/** @type {(path: string, role?: string) => string} By the path of its manager, and its cluster role. */
+export const singletonName = (path, role) =>
+  path.replace(/.*\//, "").replace(/(?<=.)Coordinator$/, " coordinator") + (role ? ` (${role})` : "");
 
 /** @param {string} status Of a member. */
 export const toneOf = status => ({ Up: "good", Down: "bad", Removed: "bad" })[status] ?? "warn";

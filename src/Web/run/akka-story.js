@@ -1,9 +1,14 @@
 // <akka-story> says what an Akka cluster is waiting for, and what has happened, each event with the line that Akka logged.
+import { openSheet } from "../base/dialogs.js";
 import { button, make, update } from "../base/dom.js";
 import { shorten } from "../base/words.js";
 import { operationOf } from "./operation.js";
+import { elementsOf } from "./output.js";
 
 /** @typedef {import("./frames.js").AkkaLogLine} LogLine */
+
+/** As many as `log tail` gives at once. */
+const MAX_LINES = 10_000;
 
 /** @param {LogLine} line Beside an event it has no room for its node's address, or for long lists of members. */
 const gistOf = ({ text }) => shorten(text.replace(/^Cluster Node \S+ - | \[Member\(.*/g, ""), 150);
@@ -16,6 +21,7 @@ export class AkkaStory extends HTMLElement {
   #waits = make("div", { "class": "waits scroll", "tabindex": 0, "role": "group", "aria-label": "What the cluster is waiting for" });
   #tabs = ["Events", "Your log", "Akka's log", "Requests"].map(name => button(name, () => this.#choose(name)));
   #list = make("ol", { "class": "scroll", "tabindex": 0, "data-empty": "Nothing yet." });
+  #wholeLog = button("Show the whole log", () => this.#showWholeLog());
   #chosen = "";
   #backend;
 
@@ -24,7 +30,7 @@ export class AkkaStory extends HTMLElement {
     super();
     this.#backend = backend;
     this.hidden = true;
-    this.append(this.#waits, make("div", { class: "joined" }, this.#tabs), this.#list);
+    this.append(this.#waits, make("div", { class: "joined" }, this.#tabs), this.#wholeLog, this.#list);
     backend.frames.add(() => this.#show());
   }
 
@@ -32,6 +38,11 @@ export class AkkaStory extends HTMLElement {
   #choose(name) {
     this.#chosen = name;
     this.#show();
+  }
+
+  async #showWholeLog() {
+    const outputs = await this.#backend.commands.read("log", "tail", { lines: MAX_LINES });
+    openSheet("The whole log", make("div", { class: "output" }, outputs.flatMap(elementsOf)));
   }
 
   #show() {
@@ -43,6 +54,7 @@ export class AkkaStory extends HTMLElement {
     const shown = isOffered ? this.#chosen : ownLog?.length ? "Your log" : "Events";
     const lines = shown === "Your log" && ownLog ? ownLog : log;
     this.#tabs[1].hidden = !ownLog;
+    this.#wholeLog.hidden = shown !== "Akka's log" || !this.#backend.commands.find("log", "tail");
     /** @type {{at: number, text?: string, kind?: string, log?: LogLine}[]} */
     const entries = shown !== "Events" ? lines.map(line => ({ at: line.at, log: line })) : events;
     update(this.#waits, explanation, () => explanation.map(sentence => make("p", {}, viewpointOf(sentence), sentence.text)));

@@ -68,9 +68,9 @@
  * @typedef {{traceHash: string, requests: RequestTotals, events: AkkaEvent[]}} RunReport
  * @typedef {{name: string, life: string, isStale: boolean, view?: NodeSnapshot}} AkkaNode
  * @typedef {{path: string, phase: "running" | "unknown" | "handingOver" | "takingOver" | "missing" | "duplicated", homes: string[],
- *   buffered: number, next?: string, missingSince?: number, lastGapMillis?: number}} SingletonFrame
+ *   buffered: number, role?: string, next?: string, offer?: HandOverOffer, missingSince?: number, lastGapMillis?: number}} SingletonFrame
  * @typedef
- *   {{topic: "splitBrain" | "blockedJoin" | "downing" | "detector" | "membership" | "singleton" | "sharding" | "gossip" | "quarantine" | "calm" | "outside",
+ *   {{topic: "splitBrain" | "blockedJoin" | "downing" | "detector" | "membership" | "singleton" | "sharding" | "gossip" | "quarantine" | "calm" | "impairment" | "outside" | "balance",
  *   side: string[], text: string}} AkkaSentence
  * @typedef
  *   {{kind: "member" | "unreachable" | "reachable" | "leader" | "decision" | "quarantine" | "singleton" | "shards" | "restart" | "error",
@@ -81,10 +81,11 @@
  * @typedef {{node?: string, path: string, value: string, line: number, key: string}} HoconSetting
  * @typedef {{key: string, line: number, kind: "overridden" | "unknown" | "foreign", reason: string}} IgnoredSetting
  * @typedef {{answered: number, lost: number, outageSeconds: number, summary?: string}} RequestTotals
- * @typedef {{node: string, uid: number, at: number, settings: SettingsView, gossip: GossipView, hasEnded: boolean, joining?: JoinView,
- *   heartbeats: HeartbeatView[], resolver?: ResolverView, refused: RefusedPeer[], singletons: ManagerView[], proxies: ProxyView[],
- *   regions: RegionView[], coordinators: CoordinatorView[], mailboxes: MailboxView[], restarts: number, deadLetters: number,
- *   news?: NodeNews}} NodeSnapshot
+ * @typedef {{node: string, uid: number, at: number, settings: SettingsView, gossip: GossipView, hasEnded: boolean, isShuttingDown: boolean,
+ *   joining?: JoinView, heartbeats: HeartbeatView[], resolver?: ResolverView, refused: RefusedPeer[], singletons: ManagerView[],
+ *   proxies: ProxyView[], regions: RegionView[], coordinators: CoordinatorView[], openBreakers: string[], mailboxes: MailboxView[],
+ *   restarts: number, deadLetters: number, news?: NodeNews}} NodeSnapshot
+ * @typedef {{from: string, to: string}} HandOverOffer
  * @typedef {{downing: string, heartbeatMillis: number, threshold: number, removalMarginMillis: number,
  *   minimums: MemberMinimum[]}} SettingsView
  * @typedef {{members: GossipMember[], leader?: string, oldest?: string, version?: string, hasConverged?: boolean, seenBy: string[],
@@ -92,13 +93,15 @@
  * @typedef {{seeds: string[], isAskingSeeds: boolean, foundsInMillis?: number}} JoinView
  * @typedef {{peer: string, silentMillis: number, phi: number}} HeartbeatView
  * @typedef {{strategy: string, stableAfterMillis: number, isResponsible: boolean, role?: string, decidesInMillis?: number,
- *   downsAllInMillis?: number, wouldDecide?: string}} ResolverView
+ *   downsAllInMillis?: number, wouldDecide?: string, case?: ResolverCase}} ResolverView
  * @typedef {{peer: string, quarantinedUid?: number, gatedMillis?: number}} RefusedPeer
- * @typedef {{path: string, state: string, runs: boolean, role?: string, waitsFor?: string, startsInMillis?: number}} ManagerView
- * @typedef {{singleton: string, buffered?: number, target?: string}} ProxyView
+ * @typedef {{path: string, state: string, runs: boolean, role?: string, waitsFor?: string, offersTo?: string,
+ *   startsInMillis?: number}} ManagerView
+ * @typedef {{singleton: string, buffered?: number, target?: string, role?: string}} ProxyView
  * @typedef {{name: string, isProxy: boolean, shardCount: number, entities: number, shards: ShardView[], role?: string,
  *   coordinator?: string, buffered?: number}} RegionView
- * @typedef {{region: string, moving: string[], allocations: Allocation[], neededRegions?: number}} CoordinatorView
+ * @typedef {{region: string, moving: string[], allocations: Allocation[], neededRegions?: number, rebalanceThreshold?: number,
+ *   rebalanceLimit?: number}} CoordinatorView
  * @typedef {{path: string, queued: number}} MailboxView
  * @typedef {{cursor: number, events: NodeEvent[], entities: EntityStep[]}} NodeNews
  * @typedef {{count: number, role?: string}} MemberMinimum
@@ -106,9 +109,12 @@
  *   upNumber?: number}} GossipMember
  * @typedef {{observer: string, subject: string}} Suspicion
  * @typedef {{node: string, isUnreachable: boolean}} Blocker
+ * @typedef {{downs: string[], counted: string[], unreachable: string[], first?: string, changing: string[], indirectlyConnected: string[],
+ *   suspicions: Suspicion[], seenBy: string[], quorumSize?: number, downIfAlone: boolean}} ResolverCase
  * @typedef {{id: string, entities: number, names: string[]}} ShardView
  * @typedef {{node: string, shards: number, hasEnded: boolean}} Allocation
- * @typedef {{number: number, at: number, kind: string, subject: string, detail: string, address?: string, uid?: number}} NodeEvent
+ * @typedef {{number: number, at: number, kind: string, subject: string, detail: string, address?: string, uid?: number, role?: string,
+ *   resolver?: ResolverView}} NodeEvent
  */
 
 export {};

@@ -65,7 +65,7 @@ internal sealed class InspectedBank(string settings = "") : IAsyncDisposable
     {
         var snapshots = _nodes.ConvertAll(node =>
             JsonSerializer.Deserialize<NodeSnapshot>(FrameJson.Of(node.View.Snapshot(_watch.CursorOf(node.Name))), AgentJson.Options)!);
-        var frame = _watch.Next(Reported.Now, _nodes.ConvertAll(node => new NodeFrame(node.Name, "running")), snapshots);
+        var frame = _watch.Next(Reported.Now, _nodes.ConvertAll(node => new NodeFrame(node.Name, "running")), snapshots, FaultPlan.None);
         Sentences.UnionWith(frame.Explanation.Select(sentence => sentence.Text));
         return frame;
     }

@@ -37,7 +37,7 @@ public sealed class AppInputTests
     [InlineData(
         "SBR took decision Akka.Cluster.SBR.DownReachable and is downing [akka.tcp://s@127.0.0.1:1] including myself, , [2] unreachable "
             + "of [3] members, full reachability status: []",
-        "n1 cannot reach 2 of 3 members; its own side gives way, so it downs n1")]
+        "n1 cannot reach all members; its own side gives way, so it downs n1")]
     [InlineData(
         "Cluster Node [akka.tcp://s@127.0.0.1:1] - Leader is auto-downing unreachable node [akka.tcp://s@127.0.0.1:3]",
         "n1 downs n3 by auto-down, whatever the other side does")]

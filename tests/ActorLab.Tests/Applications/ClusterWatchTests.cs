@@ -55,7 +55,7 @@ public sealed class ClusterWatchTests
     public void An_old_snapshot_is_no_evidence_of_calm()
     {
         Assert.Equal(AkkaTopic.Calm, Next(0, Node(1, Member(1))).Explanation[0].Topic);
-        var later = _watch.Next(5 * Second, [new NodeFrame("n1", "running")], []);
+        var later = _watch.Next(5 * Second, [new NodeFrame("n1", "running")], [], FaultPlan.None);
         Assert.True(later.Nodes[0].IsStale);
         Assert.DoesNotContain(later.Explanation, sentence => sentence.Topic == AkkaTopic.Calm);
     }
@@ -94,5 +94,5 @@ public sealed class ClusterWatchTests
         home with { News = new(1, [new(1, home.At, NodeEvent.Singleton, Tickets, "started")], []) };
 
     private AkkaFrame Next(long now, params NodeSnapshot[] running) =>
-        _watch.Next(now, [.. running.Select(node => new NodeFrame(node.Node, "running"))], running);
+        _watch.Next(now, [.. running.Select(node => new NodeFrame(node.Node, "running"))], running, FaultPlan.None);
 }

@@ -54,7 +54,7 @@ public sealed class PrivateRuntimeTests : IDisposable
     public void A_runtime_that_lacks_a_hook_is_refused_by_name_and_version()
     {
         var refusal = Assert.Throws<CannotSimulate>(
-            () => PrivateRuntime.Require(_cache.FullName, _ => { }, null, new HookSite("Gone", new("System.DateTime", "Yesterday()"))));
+            () => PrivateRuntime.Require(_cache.FullName, _ => { }, null, [new HookSite("Gone", new("System.DateTime", "Yesterday()"))]));
         Assert.StartsWith($".NET {Environment.Version} lacks System.DateTime.Yesterday()", refusal.Message, StringComparison.Ordinal);
         Assert.Empty(_cache.GetFileSystemInfos());
     }

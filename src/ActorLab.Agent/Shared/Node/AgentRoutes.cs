@@ -49,7 +49,7 @@ internal sealed class AgentRoutes(NodeAgent node)
                 LostInCuts = links.Sum(link => link.Lost),
             }),
             ("GET", ["live"]) => (200, Array.Empty<object>()),
-            ("GET", ["patience"]) => (200, node.Patience()),
+            ("GET", ["patience"]) => (200, JudgedEvents.PatienceOf(node.Cluster)),
             ("GET", ["has-journal"]) =>
                 (200, node.Journal.WasCalled || AkkaSettings.UserConfigOf(node.System.Settings).HasPath("akka.persistence.journal")),
             ("GET", ["regions-registered"]) => (200, await ShardRegions.AreRegistered(node.System).ConfigureAwait(false)),

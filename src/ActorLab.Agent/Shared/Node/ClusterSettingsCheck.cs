@@ -39,11 +39,13 @@ internal sealed class ClusterSettingsCheck(Config config, int nodes)
     private TimeSpan StableAfter => config.GetTimeSpan(Resolver + "stable-after");
 
     /// <param name="hasAkkasResolver">Whether the downing provider is Akka's split-brain resolver.</param>
-    public ClusterSettingsReport Report(bool hasAkkasResolver)
+    /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
+    public ClusterSettingsReport Report(bool hasAkkasResolver, TimeSpan patience = default)
     {
         var values = MustBeEqual.Select(path => config.GetString(path, "")).Concat(MustLastEqually.Select(path => $"{TimeAt(path)}"));
         return new(string.Join(' ', values), StableAfter)
         {
+            LongestWait = TimeAt(Margin) > patience ? TimeAt(Margin) : patience,
             SlowsCluster = Clause(SlowsCluster()),
             DelaysStop = Clause(hasAkkasResolver ? DelaysStop() : Provider),
             DelaysJoin = Clause(DelaysJoin()),

@@ -13,7 +13,18 @@ internal static class JudgedEvents
         cluster.Settings.DowningProviderType == typeof(Akka.Cluster.SBR.SplitBrainResolverProvider);
 
     public static ClusterSettingsReport SettingsOf(Akka.Cluster.Cluster cluster, int nodes) =>
-        new ClusterSettingsCheck(cluster.System.Settings.Config, nodes).Report(HasAkkasResolver(cluster));
+        new ClusterSettingsCheck(cluster.System.Settings.Config, nodes).Report(HasAkkasResolver(cluster), PatienceOf(cluster));
+
+    /// <summary>How long a cut must last before this cluster gives up on a node, by its own settings.</summary>
+    public static TimeSpan PatienceOf(Akka.Cluster.Cluster cluster)
+    {
+        var settings = cluster.System.Settings.Config.GetConfig("akka.cluster");
+        var decides = cluster.Settings.DowningProviderType?.Name == nameof(AutoDowning)
+            ? "auto-down-unreachable-after"
+            : "split-brain-resolver.stable-after";
+        return settings.GetTimeSpan("failure-detector.acceptable-heartbeat-pause") + (2 * cluster.Settings.HeartbeatInterval)
+            + settings.GetTimeSpan(decides, TimeSpan.Zero);
+    }
 
     public static void TellOfShutdown(ActorSystem system)
     {
@@ -51,7 +62,8 @@ internal static class JudgedEvents
     {
         if (ActorTree.UniqueName(actor) is { } name)
         {
-            AgentEvent.Tell(kind, name, actor.Path.Parent.Name);
+            var parent = ((IInternalActorRef)actor).Parent;
+            AgentEvent.Tell(kind, name, $"{parent.Path.Name} {ActorTree.RoleOf(parent)}".TrimEnd());
         }
     }
 }

@@ -71,6 +71,11 @@ internal abstract class NodeAgent
 
     public virtual HistorySource History => HistorySource.EventStream;
 
+    /// <inheritdoc cref="AkkaView.Relay"/>
+    public virtual void Relay(object message)
+    {
+    }
+
     private static bool HasWebServer => AssemblyFallback.Has("Microsoft.AspNetCore.Hosting");
 
     /// <param name="services">The host's <c>IServiceCollection</c>, a type that a program without a host does not have.</param>
@@ -178,17 +183,6 @@ internal abstract class NodeAgent
             FaultPlanVersion = FaultsVersion,
             Journal = new { Commits = Journal.Writes, Turns = Journal.Writes },
         };
-    }
-
-    /// <summary>How long a cut must last before this cluster gives up on a node, by its own settings.</summary>
-    public TimeSpan Patience()
-    {
-        var cluster = System!.Settings.Config.GetConfig("akka.cluster");
-        var decides = Cluster.Settings.DowningProviderType?.Name == nameof(AutoDowning)
-            ? "auto-down-unreachable-after"
-            : "split-brain-resolver.stable-after";
-        return cluster.GetTimeSpan("failure-detector.acceptable-heartbeat-pause") + (2 * Cluster.Settings.HeartbeatInterval)
-            + cluster.GetTimeSpan(decides, TimeSpan.Zero);
     }
 
     /// <summary>With fewer nodes, its settings may keep this cluster from forming again or from surviving.</summary>

@@ -64,7 +64,7 @@ internal sealed class SystemWatch(NodeAgent node)
     private void Hear(object message, FailureWatch failures)
     {
         JudgedEvents.Tell(message, node.NameOf);
-        node.View.Relay(message);
+        node.Relay(message);
         switch (message)
         {
             case ActorStarted started:

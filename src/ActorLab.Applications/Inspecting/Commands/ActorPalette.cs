@@ -53,7 +53,8 @@ internal sealed class ActorPalette(IAkkaSurvey akka)
     private async Task Singletons(CommandContext c, CancellationToken stopped)
     {
         var homes = (await akka.AskAll<Agent.Placement>(c, "placement", stopped).ConfigureAwait(false))
-            .SelectMany(one => one.Answer.Singletons, (one, path) => (one.Node, Path: path)).ToLookup(one => one.Path, one => one.Node);
+            .SelectMany(one => one.Answer.Singletons, (one, path) => (one.Node, Name: NameOf(path, one.Answer)))
+            .ToLookup(one => one.Name, one => one.Node);
         if (homes.Count == 0)
         {
             c.Line("No singleton is running. After a node is removed, the next one waits a while before it takes over.");
@@ -64,6 +65,9 @@ internal sealed class ActorPalette(IAkkaSurvey akka)
         {
             home.Key, home.Count() == 1 ? Cell.Good(home.Single()) : Cell.Bad(string.Join(" and ", home)),
         }));
+
+        static string NameOf(string path, Agent.Placement placement) =>
+            placement.SingletonRoles.TryGetValue(path, out var role) ? $"{path} (role {role})" : path;
     }
 
     private async Task DeadLetters(CommandContext c, CancellationToken stopped)

@@ -49,7 +49,8 @@ internal sealed class ClusterCommands(IInspectedCluster cluster)
     public static List<NodeSnapshot> Answering(AkkaFrame frame)
     {
         List<NodeSnapshot> snapshots = [.. frame.Nodes.Where(node => !node.IsStale).Select(node => node.View).OfType<NodeSnapshot>()];
-        return snapshots.Count > 0 ? snapshots : throw new CommandFailed("No node answers. node list shows their processes.");
+        var running = frame.Nodes.Where(node => node.Life is "running" or "silent").Select(node => node.Name);
+        return snapshots.Count > 0 ? snapshots : throw Lab.AkkaSurvey.NoAnswer(running);
     }
 
     private static IEnumerable<string> DutiesOf(string node, NodeSnapshot view)

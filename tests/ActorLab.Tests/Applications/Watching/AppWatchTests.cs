@@ -18,6 +18,55 @@ public sealed class AppWatchTests
 
     private LiveVerdict OneCluster => _watch.Verdicts(_now)[2];
 
+    private LiveVerdict Recovered => _watch.Verdicts(_now)[3];
+
+    [Theory]
+    [InlineData("add", null, null, "“add” got")]
+    [InlineData("add", "n2", null, "“add” on n2 got")]
+    [InlineData("add", null, "b", "“add” for b got")]
+    public void An_outage_is_undecided_and_then_broken(string kind, string? node, string? key, string words)
+    {
+        bool IsLost(WatchedRequest request) =>
+            request.Kind == kind && request.Node == (node ?? request.Node) && request.Key == (key ?? request.Key);
+        Load(5, _ => false);
+        Assert.Equal(RunVerdict.Holds, Recovered.Verdict);
+        Load(39, IsLost);
+        Assert.Equal(RunVerdict.Undecided, Recovered.Verdict);
+        Load(3, IsLost);
+        Load(60, _ => false);
+        Assert.Equal(RunVerdict.Broken, Recovered.Verdict);
+        Assert.Contains(words, Recovered.Sentence, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    public void The_time_to_recover_begins_when_the_faults_are_over_and_all_nodes_run(bool hasFaults, bool isAnyDown)
+    {
+        Load(5, _ => false);
+        Load(300, _ => true, hasFaults, isAnyDown);
+        Load(39, _ => true);
+        Assert.Equal(RunVerdict.Undecided, Recovered.Verdict);
+        Load(11, _ => false);
+        Assert.Equal(RunVerdict.Holds, Recovered.Verdict);
+    }
+
+    [Fact]
+    public void What_has_never_answered_has_not_failed_to_recover()
+    {
+        Assert.Equal(RunVerdict.NotReached, Recovered.Verdict);
+        Load(300, _ => true);
+        Assert.Equal(RunVerdict.Undecided, Recovered.Verdict);
+    }
+
+    [Fact]
+    public void One_lost_request_is_no_outage_and_no_evidence()
+    {
+        Load(5, _ => false);
+        Add(1, Outcome.Unknown);
+        Assert.Equal(RunVerdict.NotReached, Recovered.Verdict);
+    }
+
     [Fact]
     public void Nothing_holds_without_evidence()
     {
@@ -45,7 +94,7 @@ public sealed class AppWatchTests
     {
         Look(Whole);
         Add(5);
-        var read = _watch.Begin(new("n1", "read") { Key = "a" }, ++_now);
+        var read = _watch.Begin(new("n1", "read") { Kind = "read", Key = "a" }, ++_now);
         Add(3);
         _watch.End(read, ++_now, Outcome.Ok, "5", 5L);
         Assert.Equal(RunVerdict.Holds, Writes.Verdict);
@@ -131,10 +180,27 @@ public sealed class AppWatchTests
     private static SeenCluster Sees(string node, params string[] up) => new(node, [.. up.Select(name => new SeenMember(name, "Up", true))]);
 
     private void Look(SeenCluster[] views, int afterSeconds = 0, bool hasFaults = false) =>
-        _watch.Look(_now += afterSeconds * Second, views, hasFaults);
+        _watch.Look(_now += afterSeconds * Second, views, hasFaults, isAnyDown: false);
 
     private void Add(long value, Outcome outcome = Outcome.Ok, bool isOfSet = false) =>
-        _watch.End(_watch.Begin(new("n2", "add") { Key = "a", Adds = value, IsOfSet = isOfSet }, ++_now), ++_now, outcome, "");
+        Send(new("n2", "add") { Kind = "add", Key = "a", Adds = value, IsOfSet = isOfSet }, outcome);
 
-    private void Read(object reply) => _watch.End(_watch.Begin(new("n1", "read") { Key = "a" }, ++_now), ++_now, Outcome.Ok, "", reply);
+    private void Read(object reply) => Send(new("n1", "read") { Kind = "read", Key = "a" }, Outcome.Ok, reply);
+
+    private void Send(WatchedRequest request, Outcome outcome, object? reply = null) =>
+        _watch.End(_watch.Begin(request, ++_now), ++_now, outcome, "", reply);
+
+    /// <summary>Each second, both nodes get a visit, and an addition to each of two keys.</summary>
+    private void Load(int seconds, Func<WatchedRequest, bool> isLost, bool hasFaults = false, bool isAnyDown = false)
+    {
+        for (var second = 0; second < seconds; second++)
+        {
+            _watch.Look(_now += Second, Whole, hasFaults, isAnyDown);
+            foreach (var (node, key) in Whole.SelectMany(_ => new[] { null, "a", "b" }, (view, key) => (view.Node, key)))
+            {
+                var request = new WatchedRequest(node, "") { Kind = key is null ? "visit" : "add", Key = key, Adds = 1 };
+                Send(request, isLost(request) ? Outcome.Unknown : Outcome.Ok);
+            }
+        }
+    }
 }

@@ -1,0 +1,107 @@
+using Xunit.Abstractions;
+
+namespace ActorLab.Tests.Playground;
+
+/// <summary>What the page says about its Akka cluster, against what was done to that cluster.</summary>
+[Trait("Tier", "CI")]
+public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper output) : IClassFixture<ClusterProcess>
+{
+    private const string Resolver = "akka.cluster.split-brain-resolver";
+
+    [Fact]
+    public async Task Two_crashes_in_a_row_are_no_broken_link() => Assert.Matches(
+        "event: n1 .* downs n4, n5. n5 is unreachable itself, but its last report, that it cannot reach n4, still stands.",
+        await Transcript(new(5, "", 50, new(12, "node kill n4"), new(22, "node kill n5"))));
+
+    [Fact]
+    public async Task A_broken_link_is_told_by_the_reports_of_its_ends() => Assert.Matches(
+        "downs n1, n3. n1 and n3 have reported each other as unreachable.",
+        await Transcript(new(4, "", 40, new TypedLine(12, "partition one-way 'n1>n3,n3>n1'"))));
+
+    [Fact]
+    public async Task Under_lease_majority_each_side_says_whether_it_got_the_lease() => Assert.Matches(
+        "(?s)n2 cannot reach n1; its side got the lease.*n1 .*Its side did not get the lease",
+        await Transcript(new(3, "", 45, new TypedLine(12, "partition isolate n1")) { UsesLease = true }));
+
+    [Fact]
+    public async Task The_countdown_names_the_role_and_the_rule_for_ties() => Assert.Matches(
+        "says: .*downs its own side in 20 s.* of the role back: n2 reaches 1 of 2, and a tie goes to the side with the lowest address, n1",
+        await Transcript(new(2, $"akka.cluster.roles = [back]\n{Resolver}.keep-majority.role = back", 20, new TypedLine(12, "node kill n1"))));
+
+    [Fact]
+    public async Task An_unreachable_member_that_is_joining_has_a_countdown() => Assert.Matches(
+        @"(?s)n4 is Joining.*says: n1 sees n4 as unreachable. If nothing changes, .* downs all members in \d+ s.*downs all: n1, n2, n3, n4",
+        await Transcript(new(
+            3, $"{Resolver}.active-strategy = down-all\nakka.cluster.gossip-interval = 2s", 45,
+            new(15, "node add"), new(15.5, "node kill n4"))));
+
+    [Fact]
+    public async Task Regions_that_ask_another_node_than_their_coordinators_are_not_green()
+    {
+        var transcript = await Transcript(
+            new(3, "akka.cluster { roles = [clerk], singleton.role = clerk }\nn1.akka.cluster.roles = [seed]", 115));
+
+        Assert.Matches("The coordinator runs on n2, the oldest member with the role clerk, while the regions ask n1", transcript);
+        Assert.Matches(@"(?s)\n1\d\.\d s Recovery: Undecided(?!.*Recovery: Holds).*Recovery: Broken", transcript);
+    }
+
+    [Fact]
+    public async Task A_hand_over_that_sticks_has_its_cause_and_the_console_has_the_whole_log_and_help()
+    {
+        var transcript = await Transcript(new(
+            4, "", 60, new(15, "node stop n1,n2"), new(45, "log peek"), new(45, "log tail --lines 10000"), new(45, "help")));
+
+        Assert.Matches("(?s)n1 offers it to n2, which is no longer Up.*There was no hand-over, because n1 offered it to n2", transcript);
+        Assert.Matches(@"(?s)prints: \S+ s n3 error .*was stuck.*prints: 0\.\d s n1 info.*prints: .*partition.*Recovery: Holds", transcript);
+    }
+
+    [Fact]
+    public async Task Uneven_shards_say_why_no_rebalance_starts() => Assert.Matches(
+        "(?s)n3 has 0. No rebalance starts while the regions have different versions",
+        await Transcript(new(2, "n3.akka.cluster.app-version = 9.0.0", 40, new TypedLine(30, "node add"))));
+
+    [Fact]
+    public async Task An_account_can_have_any_letters() => Assert.DoesNotContain(
+        "refused", await Transcript(new(2, "", 13, new TypedLine(12, "bank deposit zoë 5"))), StringComparison.Ordinal);
+
+    [Fact]
+    public Task Explanations_are_true_under_random_faults() => Sweep(first: 1, count: 15);
+
+    /// <summary><c>ACTORLAB_SEED</c> names the first seed.</summary>
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public Task Explanations_are_true_under_many_random_faults() =>
+        Sweep(int.TryParse(Environment.GetEnvironmentVariable("ACTORLAB_SEED"), out var first) ? first : 1, count: 300);
+
+    private async Task<string> Transcript(ClusterScript script)
+    {
+        var (transcript, score) = await cluster.Play(script);
+        output.WriteLine(transcript);
+        Assert.Empty(score.Wrong);
+        return transcript;
+    }
+
+    private async Task Sweep(int first, int count)
+    {
+        var scores = new List<TruthScore>();
+        var wrong = new List<string>();
+        foreach (var script in Enumerable.Range(first, count).Select(RandomScripts.Of))
+        {
+            var (transcript, score) = await cluster.Play(script);
+            var mayBeMisplaced = script.Settings.Contains("singleton.role", StringComparison.Ordinal);
+            if (!mayBeMisplaced && transcript.Contains("Recovery: Broken", StringComparison.Ordinal))
+            {
+                score.Wrong.Add("The bank was correct, and is said not to have recovered.");
+            }
+
+            scores.Add(score);
+            wrong.AddRange(scores[^1].Wrong.Take(2).Select(sentence => $"{script}\n    {sentence}"));
+        }
+
+        var (predictions, outages) = (scores.Sum(score => score.Predictions), scores.Sum(score => score.Outages));
+        output.WriteLine($"Seeds {first} to {first + count - 1}: {scores.Sum(score => score.Sentences)} sentences, "
+            + $"{predictions} predictions, {outages} outages; {scores.Sum(score => score.Wrong.Count)} wrong.");
+        Assert.True(wrong.Count == 0, string.Join('\n', wrong));
+        Assert.True(predictions > 0 && outages > 0, "Nothing was tested.");
+    }
+}
