@@ -75,6 +75,16 @@ public sealed class ConsoleTests
         Assert.Contains(said, Answer(Page.Watch("raft").Type(earlier), line), StringComparison.Ordinal);
 
     [Fact]
+    public void A_command_of_sharding_is_said_to_need_a_cluster() => Assert.Contains(
+        "needs a cluster",
+        Assert.Throws<BadInput>(() => Answer(Quiet("raft"), "cluster-sharding stats", maxMoments: 0)).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public void Paxos_without_learners_does_not_claim_that_no_value_can_be_decided() => Assert.Equal(
+        Question.NoDecision,
+        Assert.ThrowsAny<Exception>(() => Page.Steer("paxos", """{"values": {"learners": 0}}""").Check(("values", true))).Message);
+
+    [Fact]
     public void A_read_shows_what_was_written()
     {
         var page = Page.Watch("raft", NoUsers);
@@ -105,6 +115,8 @@ public sealed class ConsoleTests
 
     [Theory]
     [InlineData("raft", "raft status", "follower")]
+    [InlineData("raft", "help", "what it is for")]
+    [InlineData("raft", "node kill --help", "nodes")]
     [InlineData("raft", "raft log n1", Success)]
     [InlineData("raft", "node list", "running")]
     [InlineData("raft", "partition show", "ok")]

@@ -17,7 +17,9 @@ if (mistake == "stale-lock")
     File.WriteAllText("app.lock", "");
 }
 
-var own = mistake != "shares-threads" ? "" : """
+var role = Environment.GetEnvironmentVariable("ACTORLAB_NODE") is "n1" or "n2" ? "east" : "west";
+var own = mistake == "none-but-roles" ? $"akka.cluster {{ roles = [{role}], singleton.role = {role} }}" : "";
+own += mistake != "shares-threads" ? "" : """
     akka.actor.default-dispatcher { executor = fork-join-executor, fork-join-executor { parallelism-min = 1, parallelism-max = 1 } }
     """;
 var system = ActorSystem.Create("app", ConfigurationFactory.ParseString(own).WithFallback("""

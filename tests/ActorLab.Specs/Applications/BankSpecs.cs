@@ -6,7 +6,7 @@ namespace ActorLab.Specs.Applications;
 /// <summary><c>lab up --run akka</c>, at Akka's default timings.</summary>
 public sealed class BankSpecs
 {
-    private const string AllHold = "(?s)One Instance +holds.*No Lost Writes +holds.*Whole Cluster +holds";
+    private const string AllHold = "(?s)One Instance +holds.*No Lost Writes +holds.*Whole Cluster +holds(?=.*Recovery +holds)";
 
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "CI")]
@@ -14,6 +14,7 @@ public sealed class BankSpecs
     {
         await using var lab = await LabProcess.Start("--run", "akka", "--nodes", "1");
         await lab.Shows("live verdict", AllHold);
+        Assert.Contains("balance is 5", await lab.Succeeds("bank deposit zoë 5"), StringComparison.Ordinal);
         Assert.Equal(2, (await lab.Pbm("live load raft 5")).Exit);
         Assert.Equal(2, (await lab.Pbm("node starve n1 --share 0")).Exit);
         Assert.Equal(2, (await lab.Pbm("cluster down -a nowhere")).Exit);
@@ -26,6 +27,17 @@ public sealed class BankSpecs
         await page.Press("Crash /user/display");
         await page.Shows("akka-stage .actors", "1 restart");
         Assert.Empty(browser.Errors);
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task A_cluster_that_is_whole_but_leaves_its_tickets_unanswered_is_not_green()
+    {
+        await using var lab = await LabProcess.Start(
+            "--run", "akka", "--nodes", "1", "--settings", "akka.cluster.singleton-proxy.singleton-name=other",
+            "akka.cluster.split-brain-resolver.stable-after=5s");
+        await lab.Shows("live verdict", "(?s)Whole Cluster +holds.*Recovery +not judged +The last .* got no answer");
+        await lab.Shows("live verdict", "Recovery +broken");
     }
 
     [Fact]

@@ -34,6 +34,11 @@ public sealed class AkkaSpecs
         await page.GoToSecond(42);
         await page.Shows("[data-node=n1].down");
         await page.Shows("[data-node=n2] .singleton", "BecomingOldest");
+        await page.Shows("run-verdict.notJudged");
+        await page.Press("Akka's log");
+        await page.Press("Show the whole log");
+        await page.Shows("dialog .output", "and forming a new cluster");
+        await page.Keyboard.PressAsync("Escape");
 
         await page.GoToSecond(20);
         await page.Type("partition heal");

@@ -22,6 +22,10 @@ public sealed class BlameSpecs : IDisposable
         await Simulate(1, mistake, IsolateOldest, "--time=40s"));
 
     [Fact]
+    public async Task Each_cluster_role_may_have_a_singleton_of_the_same_name() =>
+        await Simulate(0, "none-but-roles", Kill, "--time=5s", "--nodes=4");
+
+    [Fact]
     public async Task A_program_that_crashes_without_its_server_is_undecided() => Assert.Contains(
         "may only lack cache.example:6379", await Simulate(3, "needs-server", Kill, "--time=20s"), StringComparison.Ordinal);
 

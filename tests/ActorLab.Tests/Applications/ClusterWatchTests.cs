@@ -68,6 +68,27 @@ public sealed class ClusterWatchTests
     }
 
     [Fact]
+    public void Each_cluster_role_has_its_own_singleton()
+    {
+        NodeSnapshot HomeOf(int number, string role) => Home(number, 0) with { Singletons = [new(Tickets, "Oldest", true) { Role = role }] };
+
+        var frame = Next(0, HomeOf(1, "east"), HomeOf(2, "west"));
+
+        Assert.Equal(["east n1", "west n2"], frame.Singletons.Select(singleton => $"{singleton.Role} {singleton.Homes.Single()}"));
+        Assert.Equal(AkkaTopic.Calm, frame.Explanation[0].Topic);
+    }
+
+    [Theory]
+    [InlineData("silent", "No answer came in time from n1, although each is running.")]
+    [InlineData("down", "No node is running.")]
+    public void Nodes_that_only_missed_the_time_limit_are_told_from_ended_ones(string life, string words)
+    {
+        var frame = _watch.Next(0, [new NodeFrame("n1", life)], [], FaultPlan.None);
+        var failure = Assert.Throws<ActorLab.Console.CommandFailed>(() => ClusterCommands.Answering(frame));
+        Assert.StartsWith(words, failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_time_without_a_singleton_starts_when_its_process_is_gone()
     {
         var younger = Home(2, 0) with { Singletons = [new(Tickets, "Younger", Runs: false)] };

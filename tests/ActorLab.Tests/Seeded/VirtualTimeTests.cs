@@ -19,6 +19,26 @@ public sealed class VirtualTimeTests(PatchedRuntime runtime)
     });
 
     [Fact]
+    public Task An_observer_may_read_the_clock_as_often_as_it_likes() => runtime.Run(static async world =>
+    {
+        static void ReadClock() => _ = Enumerable.Range(0, 5_000).Max(_ => DateTime.UtcNow);
+        await Task.Delay(1);
+        var before = world.Now;
+        world.Observe(ReadClock);
+        Assert.Equal(World.Epoch + before, DateTime.UtcNow);
+
+        var moved = TimeSpan.MaxValue;
+        world.Breakpoint = (before, () =>
+        {
+            var reached = world.Now;
+            ReadClock();
+            moved = world.Now - reached;
+        });
+        await Task.Delay(1);
+        Assert.Equal(TimeSpan.Zero, moved);
+    });
+
+    [Fact]
     public Task A_timer_repeats_as_last_set_until_it_is_disposed() => runtime.Run(static async world =>
     {
         var fired = new List<int>();

@@ -362,6 +362,17 @@ public sealed class NodeJudgesTests
         Assert.Equal(isBlamed, _judges.JudgeInstances().Sentence.Contains("ShardId", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("3 east", true)]
+    [InlineData("3 west", false)]
+    public void Each_cluster_role_has_its_own_entities(string secondHome, bool isBroken)
+    {
+        Tells("n1", AgentEventKind.Started, Entity, "3 east");
+        Tells("n2", AgentEventKind.Started, Entity, secondHome);
+        Pass(2);
+        Assert.Equal(isBroken, Broken.Contains(SingleInstanceJudge.Name));
+    }
+
     private void Overlap()
     {
         Tells("n2", AgentEventKind.Started, Entity);

@@ -72,7 +72,7 @@ public sealed class AppWatchTests
     {
         Read(0L);
         Add(5);
-        Assert.DoesNotContain(_watch.Verdicts(_now), verdict => verdict.Verdict == RunVerdict.Holds);
+        Assert.DoesNotContain(_watch.Verdicts(_now).Except([Recovered]), verdict => verdict.Verdict == RunVerdict.Holds);
     }
 
     [Theory]
