@@ -196,6 +196,9 @@ internal sealed record CoordinatorView(string Region, string[] Moving, Allocatio
     /// <summary>How many regions must register before it places any shard; null once there were enough.</summary>
     public int? NeededRegions { get; init; }
 
+    /// <summary>Whether it keeps its state in Distributed Data, and not in a journal.</summary>
+    public bool IsReplicated { get; init; }
+
     /// <summary>Of Akka's default allocation strategy; null with any other.</summary>
     public int? RebalanceThreshold { get; init; }
 

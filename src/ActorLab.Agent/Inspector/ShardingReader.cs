@@ -77,6 +77,7 @@ internal sealed class ShardingReader(Func<Akka.Actor.Address, string> nameOf)
         return new CoordinatorView(name, Views.Reuse(before?.Moving, ids), Views.Reuse(before?.Allocations, allocations))
         {
             NeededRegions = Inspected.HadAllRegions.Peek(coordinator) is false ? Inspected.NeededRegions.Peek(coordinator) as int? : null,
+            IsReplicated = Inspected.ReplicatedCoordinator.Peek(instance) is not null,
             RebalanceThreshold = Inspected.RebalanceThreshold.Peek(strategy) as int?,
             RebalanceLimit = Inspected.RebalanceLimit.Peek(strategy) as int?,
         };

@@ -43,7 +43,8 @@ internal static class FailureSentences
         {
             yield return side.Says(AkkaTopic.Downing, $"{Suspicions(side, unreachable)} {Downing(side, isUnsettled)}");
         }
-        else if (side.View.Resolver is { IsResponsible: true, Case.Unreachable: var gone })
+        else if (side.View.Resolver is { IsResponsible: true, Case.Unreachable: var gone }
+            && Array.TrueForAll(gone, node => side.Member(node)?.Status is "Down" or "Exiting"))
         {
             var text = $"The resolver of {side.View.Node} counts {Listed(gone)} as unreachable until the leader has removed that member.";
             yield return side.Says(AkkaTopic.Downing, $"{text} {ResolverSentences.Countdown(side, isUnsettled)}");

@@ -76,10 +76,26 @@ internal static class ShardingSentences
             }
         }
 
+        if (Array.Exists(asked.Coordinators, own => own is { IsReplicated: true, Allocations: [] } && own.Region == region.Name)
+            && WithoutReplicator(side, region.Role) is [_, ..] lacking)
+        {
+            return $"{text} The coordinator on {asked.Node} must first read its state from the members{WithRole(region.Role)}, but "
+                + $"{Listed(lacking, "runs", "run")} no such sharding. Start it there too, or limit it to a role.";
+        }
+
         return Array.Exists(asked.Regions, own => own.Name == region.Name && !own.IsProxy)
             ? text
             : $"{text} The oldest member{WithRole(region.Role)}, {oldest.Node}, should run it, but does not host this region.";
     }
+
+    /// <summary>Sharding has a replicator for each role, which starts with the first region. A proxy does not start it.</summary>
+    private static string[] WithoutReplicator(ClusterSide side, string? role) =>
+    [
+        .. from node in side.Nodes
+           where side.Member(node.Node) is { Status: "Up" } member && (role is null || member.Roles.Contains(role))
+           where !Array.Exists(node.Regions, region => !region.IsProxy && region.Role == role)
+           select node.Node,
+    ];
 
     private static IEnumerable<string> OfCoordinator(NodeSnapshot node, CoordinatorView coordinator)
     {

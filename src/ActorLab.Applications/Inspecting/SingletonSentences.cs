@@ -76,6 +76,11 @@ internal static class SingletonSentences
             return singleton.Homes.Length == 0 ? lack : null;
         }
 
+        if (managers.FirstOrDefault(manager => manager.Value is { State: "Oldest", Runs: false }).Key is { } home)
+        {
+            return $"Its actor has stopped on {home}, and a manager does not start it again. A backoff supervisor around it would.";
+        }
+
         var next = singleton.Next;
         return managers.GetValueOrDefault(next ?? "") switch
         {

@@ -107,7 +107,8 @@ internal sealed class LastingOutages
 
     private void Lose(Target target, long began, long now)
     {
-        var outage = _outages.TryGetValue(target, out var known) ? known with { Losses = known.Losses + 1, LastAt = now } : new(began, 1, now);
+        var earlier = _outages.GetValueOrDefault(target);
+        var outage = new Outage(earlier?.Since ?? began, (earlier?.Losses ?? 0) + 1, now);
         _outages[target] = outage;
 
         // As in a test, an application that has never answered anything has not failed to recover.

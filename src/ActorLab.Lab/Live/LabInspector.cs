@@ -14,7 +14,8 @@ namespace ActorLab.Lab;
 /// there are none while nobody looks.
 /// </summary>
 internal sealed class LabInspector(
-    Supervisor supervisor, NodeSurvey survey, NodeClient client, FaultPlans faults, ILogger log, CancellationToken ended) : IInspectedCluster
+    Supervisor supervisor, NodeSurvey survey, NodeClient client, FaultPlans faults, ILogger log, CancellationToken ended)
+    : IInspectedCluster
 {
     /// <summary>A node's first snapshot can exceed the time limit, because its code has yet to be compiled.</summary>
     private const int FailuresUntilSilent = 2;

@@ -190,7 +190,7 @@ internal sealed partial class World
         }
     }
 
-    /// <summary>Does work that only watches the run. Its reads of the clock do not move time, and its random draws are not missed.</summary>
+    /// <summary>Does work that only watches the run. It moves neither the clock nor the random numbers of the step.</summary>
     public void Observe(Action work)
     {
         var (inStep, wasObserving) = (_inStep, _isObserving);

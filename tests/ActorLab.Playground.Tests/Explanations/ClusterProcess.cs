@@ -48,7 +48,8 @@ public sealed class ClusterProcess : IDisposable
     private static Process Start()
     {
         var cache = Path.Combine(AppContext.BaseDirectory, "event-loop");
-        var dotnet = PrivateRuntime.Require(cache, _ => { }, hooks: [.. HookAttribute.SitesOf(typeof(LoopHooks)).Select(hook => hook.Site)]);
+        var hooks = HookAttribute.SitesOf(typeof(LoopHooks)).Select(hook => hook.Site).ToList();
+        var dotnet = PrivateRuntime.Require(cache, _ => { }, hooks: hooks);
         return Process.Start(new ProcessStartInfo(dotnet, ["exec", typeof(ClusterProcess).Assembly.Location])
         {
             RedirectStandardInput = true,

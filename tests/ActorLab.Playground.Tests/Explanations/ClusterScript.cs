@@ -63,7 +63,7 @@ internal sealed record ClusterScript(int Nodes, string Settings, int Seconds, pa
             Note([$"types: {line}"]);
             try
             {
-                Note(run.Obey(line).Outputs.Select(output => $"prints: {(output as Output.Line)?.Text ?? OutputJson.Write(output).ToJsonString()}"));
+                Note(run.Obey(line).Outputs.Select(output => $"prints: {TextOf(output)}"));
             }
             catch (Exception refusal) when (refusal is BadInput or CommandFailed)
             {
@@ -71,6 +71,8 @@ internal sealed record ClusterScript(int Nodes, string Settings, int Seconds, pa
             }
         }
     }
+
+    private static string TextOf(Output output) => (output as Output.Line)?.Text ?? OutputJson.Write(output).ToJsonString();
 
     private static IEnumerable<string> TextsOf(ClusterMoment moment) => moment.Akka.Explanation
         .Select(sentence => $"says: {sentence.Text}").Concat(moment.Verdicts.Select(verdict => $"{verdict.Name}: {verdict.Verdict}"));

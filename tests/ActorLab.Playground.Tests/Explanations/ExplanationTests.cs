@@ -26,7 +26,8 @@ public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper o
     [Fact]
     public async Task The_countdown_names_the_role_and_the_rule_for_ties() => Assert.Matches(
         "says: .*downs its own side in 20 s.* of the role back: n2 reaches 1 of 2, and a tie goes to the side with the lowest address, n1",
-        await Transcript(new(2, $"akka.cluster.roles = [back]\n{Resolver}.keep-majority.role = back", 20, new TypedLine(12, "node kill n1"))));
+        await Transcript(new(
+            2, $"akka.cluster.roles = [back]\n{Resolver}.keep-majority.role = back", 20, new TypedLine(12, "node kill n1"))));
 
     [Fact]
     public async Task An_unreachable_member_that_is_joining_has_a_countdown() => Assert.Matches(
@@ -46,13 +47,19 @@ public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper o
     }
 
     [Fact]
+    public async Task A_coordinator_that_cannot_read_its_state_says_whom_it_lacks() => Assert.Matches(
+        @"\n2\d\.\d s says: .*The coordinator on n1 must first read its state .* n3 runs no such sharding",
+        await Transcript(new(3, "n3.akka.cluster.sharding.role = other\nakka.cluster.min-nr-of-members = 3", 30)));
+
+    [Fact]
     public async Task A_hand_over_that_sticks_has_its_cause_and_the_console_has_the_whole_log_and_help()
     {
         var transcript = await Transcript(new(
             4, "", 60, new(15, "node stop n1,n2"), new(45, "log peek"), new(45, "log tail --lines 10000"), new(45, "help")));
 
         Assert.Matches("(?s)n1 offers it to n2, which is no longer Up.*There was no hand-over, because n1 offered it to n2", transcript);
-        Assert.Matches(@"(?s)prints: \S+ s n3 error .*was stuck.*prints: 0\.\d s n1 info.*prints: .*partition.*Recovery: Holds", transcript);
+        Assert.Matches(@"(?s)prints: \S+ s n3 error .*was stuck.*prints: 0\.\d s n1 info.*prints: .*partition", transcript);
+        Assert.Matches("(?s)Recovery: Undecided.*Recovery: Holds", transcript);
     }
 
     [Fact]

@@ -17,7 +17,7 @@ internal sealed class TruthScore
     public List<string> Wrong { get; init; } = [];
 }
 
-/// <summary>Reads the page's sentences as a reader would, and holds them against what was done to the cluster, and what came of it.</summary>
+/// <summary>Holds the page's sentences against what was done to the cluster, and against what came of it.</summary>
 internal sealed class TruthCheck
 {
     private readonly HashSet<string> _read = [];

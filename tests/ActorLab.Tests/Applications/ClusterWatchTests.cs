@@ -70,7 +70,8 @@ public sealed class ClusterWatchTests
     [Fact]
     public void Each_cluster_role_has_its_own_singleton()
     {
-        NodeSnapshot HomeOf(int number, string role) => Home(number, 0) with { Singletons = [new(Tickets, "Oldest", true) { Role = role }] };
+        NodeSnapshot HomeOf(int number, string role) =>
+            Home(number, 0) with { Singletons = [new(Tickets, "Oldest", true) { Role = role }] };
 
         var frame = Next(0, HomeOf(1, "east"), HomeOf(2, "west"));
 
@@ -87,6 +88,11 @@ public sealed class ClusterWatchTests
         var failure = Assert.Throws<ActorLab.Console.CommandFailed>(() => ClusterCommands.Answering(frame));
         Assert.StartsWith(words, failure.Message, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void A_singleton_that_has_stopped_itself_is_not_started_again() => Assert.Matches(
+        "Its actor has stopped on n1",
+        Next(0, Node(1, Member(1)) with { Singletons = [new(Tickets, "Oldest", Runs: false)] }).Explanation[0].Text);
 
     [Fact]
     public void The_time_without_a_singleton_starts_when_its_process_is_gone()
