@@ -33,7 +33,7 @@ public static class PbmProgram
         {
             return await RunSession(args, io, stopped).ConfigureAwait(false);
         }
-        catch (Exception e) when (e is not IOException)
+        catch (Exception e) when (!UnexpectedError.IsBrokenPipe(e))
         {
             return Report(args, io, e);
         }

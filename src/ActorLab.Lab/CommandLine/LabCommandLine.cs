@@ -102,7 +102,7 @@ public static class LabCommandLine
         {
             return Fail(error, Secrets.Hide(e.Message), ExitCode.Failed);
         }
-        catch (IOException e) when (IsBrokenPipe(e))
+        catch (IOException e) when (UnexpectedError.IsBrokenPipe(e))
         {
             return ExitCode.Failed; // Nobody reads any more, as behind head.
         }
@@ -173,9 +173,6 @@ public static class LabCommandLine
     /// <summary>Parallel loops, sorts and type initializers wrap what they catch.</summary>
     private static bool IsOutOfMemory(Exception? error) => error is OutOfMemoryException
         || (error is AggregateException all ? all.InnerExceptions.Any(IsOutOfMemory) : error is not null && IsOutOfMemory(error.InnerException));
-
-    private static bool IsBrokenPipe(IOException error) =>
-        error.HResult == 32 || error.Message.Contains("Broken pipe", StringComparison.Ordinal);
 
     /// <summary>Builds only the command that was asked for, if there is one: the help texts of others load every algorithm.</summary>
     internal static RootCommand Build(string first, AlgorithmSet known)

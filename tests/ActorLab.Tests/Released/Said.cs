@@ -15,6 +15,19 @@ public static partial class Said
     /// <returns>The exit code, and what was said, also with single blanks.</returns>
     public static Task<(int Exit, string Text, string Plain)> By(params string[] arguments) => By(OwnProgram.StartInfo(arguments));
 
+    /// <summary>Has <c>sh</c> run a script, in which <c>"$@"</c> is the lab with these arguments.</summary>
+    public static Task<(int Exit, string Text, string Plain)> ByShell(string script, params string[] arguments)
+    {
+        var start = OwnProgram.StartInfo(arguments);
+        foreach (var word in (string[])[start.FileName, "sh", script, "-c"])
+        {
+            start.ArgumentList.Insert(0, word);
+        }
+
+        start.FileName = "/bin/sh";
+        return By(start);
+    }
+
     /// <inheritdoc cref="By(string[])"/>
     public static async Task<(int Exit, string Text, string Plain)> By(ProcessStartInfo start, TimeSpan? limit = null)
     {

@@ -7,6 +7,7 @@ namespace ActorLab.Console;
 internal static class UnexpectedError
 {
     private const int MaxMessage = 200;
+    private const int BrokenPipe = 32, WindowsBrokenPipe = unchecked((int)0x8007006D), WindowsPipeClosing = unchecked((int)0x800700E8);
 
     /// <param name="command">What has failed, such as <c>lab describe</c>.</param>
     /// <param name="error">What it has thrown.</param>
@@ -23,6 +24,11 @@ internal static class UnexpectedError
     /// <summary>Has an exception on any other thread end the process with a sentence too. Only a program's entry point calls this.</summary>
     public static void EndProcessWith(Func<Exception, int> report) =>
         AppDomain.CurrentDomain.UnhandledException += (_, uncaught) => Environment.Exit(report((Exception)uncaught.ExceptionObject));
+
+    /// <summary>Whether the reader of the output has left, as <c>head</c> does. That is no error, and nobody is there to be told.</summary>
+    public static bool IsBrokenPipe(Exception error) => error is IOException
+        && (error.HResult is BrokenPipe or WindowsBrokenPipe or WindowsPipeClosing
+            || error.Message.Contains("Broken pipe", StringComparison.Ordinal));
 
     /// <returns>Where the text is.</returns>
     private static string Keep(string text)
