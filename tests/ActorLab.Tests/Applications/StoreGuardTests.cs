@@ -101,6 +101,26 @@ public sealed class StoreGuardTests : IDisposable
         Path.Combine(_folder.FullName, "n1"), Path.GetDirectoryName(Guarded(false).GetString($"{replicator}.durable.lmdb.dir")));
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_durable_store_of_the_program_runs_only_if_the_user_asks_for_their_own(bool keepsJournal)
+    {
+        var stores = new LabStores(_folder.FullName, "n1") { KeepsJournal = keepsJournal };
+        var own = Props.Create(typeof(OwnDurableStore), Config.Empty);
+        Assert.Equal(keepsJournal ? own.Type : typeof(ActorLab.Agent.FileDurableStore), DurableStores.InPlaceOf(own, stores).Type);
+    }
+
+    [Fact]
+    public void LMDB_is_replaced_where_it_cannot_run_even_if_it_has_left_a_file()
+    {
+        var folder = _folder.CreateSubdirectory("n1/sharding").FullName;
+        File.WriteAllText(Path.Combine(folder, "data.mdb"), "");
+        var lmdb = Akka.DistributedData.LightningDB.LmdbDurableStore.Props($"lmdb.dir = {ActorLab.Cluster.LabHocon.Quote(folder)}");
+        var started = DurableStores.InPlaceOf(lmdb, new LabStores(_folder.FullName, "n1") { KeepsJournal = true });
+        Assert.Equal(typeof(ActorLab.Agent.FileDurableStore), started.Type);
+    }
+
+    [Theory]
     [InlineData(true, "Data Source=a.db", "Filename=a.db;Mode=ReadOnly")]
     [InlineData(true, "Host=db;Database=shop;Username=a", "database=shop; Server=db; Port=5432; Username=b")]
     [InlineData(true, "mongodb://a:b@db/shop?w=1", "mongodb://db/shop")]
@@ -129,5 +149,10 @@ public sealed class StoreGuardTests : IDisposable
         StoreGuard.Require(settings, new LabStores(_folder.FullName, "n1") { KeepsJournal = keepsJournal });
         settings.InjectTopLevelFallback(SqlPersistence.DefaultConfiguration.WithFallback(Akka.Persistence.Persistence.DefaultConfig()));
         return settings.Config;
+    }
+
+    private sealed class OwnDurableStore : ReceiveActor
+    {
+        public OwnDurableStore(Config durable) => ReceiveAny(_ => Sender.Tell(durable));
     }
 }

@@ -16,7 +16,10 @@ internal static class DurableStores
     {
         var section = own.Arguments.OfType<Config>().FirstOrDefault() ?? Config.Empty;
         var isLmdb = own.Type.FullName == Lmdb;
-        if (isLmdb ? HasDataOfLmdb(section, stores) : stores.KeepsJournal || (stores.IsOfTest && IsOfTest(own.Type)))
+        var stays = isLmdb
+            ? HasDataOfLmdb(section, stores) && CanCallLmdb(own.Type)
+            : stores.KeepsJournal || (stores.IsOfTest && IsOfTest(own.Type));
+        if (stays)
         {
             return own;
         }
@@ -40,6 +43,10 @@ internal static class DurableStores
         return Path.GetDirectoryName(folder) == root && Directory.Exists(root)
             && Directory.GetDirectories(root, $"{Path.GetFileName(folder)}*").Any(one => File.Exists(Path.Combine(one, "data.mdb")));
     }
+
+    /// <summary>Whether the program has the very version of LightningDB that Akka's store was compiled against.</summary>
+    private static bool CanCallLmdb(Type store) => store.Assembly.GetReferencedAssemblies()
+        .Any(wanted => wanted.Name == "LightningDB" && AssemblyFallback.OfProgram(wanted.Name)?.GetName().Version == wanted.Version);
 
     /// <summary>A store that the test project defines is part of the test. That of the lab's test kit has a folder for each spec.</summary>
     private static bool IsOfTest(Type store) =>
