@@ -153,8 +153,18 @@ public sealed class ConsoleTests
     [Fact]
     public void A_link_may_leave_out_the_node_of_an_operation()
     {
-        var page = Page.Watch("stake").Do("take", ("move", "@0 stake deposit 100"));
-        Assert.Equal(1, page.Play.Count("at"));
+        const string move = "@0 stake deposit 100";
+        Assert.Equal(1, Page.Watch("stake").Do("take", ("move", move)).Play.Count("at"));
+
+        // The deposit goes to n1, which is a validator already.
+        var run = Quiet("stake");
+        run.Restore(move);
+        var reply = Assert.Single(run.Now.Scene.Waiting.Concat(run.Now.Scene.Answered));
+        while (reply.IsWaiting && run.Now.Number < 1_000 && run.TryNext())
+        {
+        }
+
+        Assert.StartsWith("n1 has deposited before", reply.Failure?.Message, StringComparison.Ordinal);
     }
 
     [Fact]
