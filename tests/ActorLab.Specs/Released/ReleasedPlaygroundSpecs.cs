@@ -1,22 +1,25 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using ActorLab.Lab;
+using ActorLab.Specs.Applications;
 using ActorLab.Specs.Live;
 using ActorLab.Specs.Playground;
+using Microsoft.Playwright;
 
 namespace ActorLab.Specs.Released;
 
-/// <summary>What readers have kept from the playground of version 0.4.0.</summary>
+/// <summary>What readers have kept from the playground of versions 0.4.0 and 0.5.0.</summary>
 [Trait("Tier", "CI")]
 public sealed class ReleasedPlaygroundSpecs
 {
-    private static readonly string Kept = Path.Combine(AppContext.BaseDirectory, "released", "ac84e4e3", "browser");
+    private const string Older = "ac84e4e3", Newer = "6b8edf5c";
 
     [ProgramFact("chromium", "chromium")]
     public async Task Each_link_shows_what_it_showed()
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open();
-        foreach (var (name, link) in Read("links.json"))
+        foreach (var (name, link) in Read(Older, "links.json"))
         {
             await page.Visit($"{link!["fragment"]}");
             if (name == "edited-code")
@@ -45,11 +48,7 @@ public sealed class ReleasedPlaygroundSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open();
-        foreach (var (key, code) in Read("localStorage.json"))
-        {
-            await page.EvaluateAsync("([key, code]) => localStorage.setItem(key, code)", new[] { key, $"{code}" });
-        }
-
+        await RestoreStorage(page, Older);
         await page.Visit("#steer/paxos");
         await page.Shows(".steered run-offers button");
         await page.ClickAsync("button:text-is('Code')");
@@ -58,13 +57,76 @@ public sealed class ReleasedPlaygroundSpecs
         await page.Shows(".answer", "A Chosen Value Stays can break");
     }
 
+    /// <summary>What the cluster waits for is left out: it is an explanation, which a later version may put better.</summary>
+    [ProgramFact("chromium", "chromium")]
+    public async Task Each_link_leads_to_the_same_actors_and_nodes()
+    {
+        await using var site = await ServedSite.Start();
+        foreach (var (name, link) in Read(Newer, "links.json"))
+        {
+            var page = await site.Open($"{link!["fragment"]}");
+            if (name.StartsWith("akka-", StringComparison.Ordinal))
+            {
+                await page.Press("Run");
+            }
+
+            foreach (var (part, lines) in link["shows"]!.AsObject().Where(pair => pair.Key is not ("scenario" or "waits")))
+            {
+                await ShowsLines(page, part == "verdict" ? "run-verdict" : $".{part}", $"{lines}");
+            }
+
+            foreach (var (card, lines) in link["cards"]?.AsObject() ?? [])
+            {
+                await ShowsLines(page, card.Contains('/') ? $"[data-actor='{card}']" : $".node[data-node={card}]", $"{lines}");
+            }
+
+            await page.CloseAsync();
+        }
+
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    public async Task A_reader_has_the_same_progress_and_code()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open();
+        await RestoreStorage(page, Newer);
+        foreach (var (fragment, lines) in Read(Newer, "reader.json")["shows"]!.AsObject())
+        {
+            await page.Visit(fragment);
+            await page.ReloadAsync();
+            await ShowsLines(page, "body", $"{lines}");
+        }
+
+        Assert.Empty(site.Errors);
+    }
+
     [Fact]
     public async Task A_saved_schedule_breaks_its_property_on_processes()
     {
         var error = new StringWriter();
-        var exit = await LabCommandLine.Run(["replay", Path.Combine(Kept, "schedule.json"), "--on-cluster"], error);
+        var exit = await LabCommandLine.Run(["replay", PathOf(Older, "schedule.json"), "--on-cluster"], error);
         Assert.Equal((1, ""), (exit, $"{error}"));
     }
 
-    private static JsonObject Read(string file) => JsonNode.Parse(File.ReadAllText(Path.Combine(Kept, file)))!.AsObject();
+    /// <summary>Waits until an element has these texts in this order. A later version may show more between them.</summary>
+    private static async Task ShowsLines(IPage page, string selector, string lines)
+    {
+        var pattern = string.Join(@"[\s\S]*", lines.Split(" / ").Select(line => Regex.Escape(line).Replace(@"\ ", @"\s+")));
+        var wanted = new LocatorAssertionsToContainTextOptions { UseInnerText = true, Timeout = (float)Apps.Limit.TotalMilliseconds };
+        await Assertions.Expect(page.Locator($"{selector}:visible").First).ToContainTextAsync(new Regex(pattern), wanted);
+    }
+
+    private static async Task RestoreStorage(IPage page, string release)
+    {
+        foreach (var (key, value) in Read(release, "localStorage.json"))
+        {
+            await page.EvaluateAsync("([key, value]) => localStorage.setItem(key, value)", new[] { key, $"{value}" });
+        }
+    }
+
+    private static string PathOf(string release, string file) => Path.Combine(AppContext.BaseDirectory, "released", release, "browser", file);
+
+    private static JsonObject Read(string release, string file) => JsonNode.Parse(File.ReadAllText(PathOf(release, file)))!.AsObject();
 }
