@@ -11,22 +11,22 @@ public sealed class DescribeSpecs : IDisposable
     [Fact]
     public async Task What_it_writes_holds_and_has_neither_a_secret_nor_a_request_that_does_harm()
     {
-        Write("secrets/Microsoft/UserSecrets/notes/secrets.json", """{ "Leak": "from the user's secrets" }""");
-        Write("compose.yaml", """
+        _here.Write("secrets/Microsoft/UserSecrets/notes/secrets.json", """{ "Leak": "from the user's secrets" }""");
+        _here.Write("compose.yaml", """
             services:
               notes:
                 build: Notes
                 deploy: { replicas: 2 }
                 environment: { ASPNETCORE_ENVIRONMENT: Development, MAIL_PASSWORD: hunter2 }
             """);
-        Write("Notes/Notes.csproj", """
+        _here.Write("Notes/Notes.csproj", """
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <PropertyGroup>
                 <TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><UserSecretsId>notes</UserSecretsId>
               </PropertyGroup>
             </Project>
             """);
-        Write("Notes/Program.cs", """
+        _here.Write("Notes/Program.cs", """
             var app = WebApplication.Create(args);
             var notes = new System.Collections.Concurrent.ConcurrentDictionary<Guid, Note>();
             app.MapPut("/notes/{id}", (Guid id, Note note) => notes[id] = note);
@@ -62,13 +62,13 @@ public sealed class DescribeSpecs : IDisposable
     {
         string[] regions = ["Cows", "Hens", "Pigs"];
         var version = typeof(Akka.Hosting.ActorRegistry).Assembly.GetName().Version!.ToString(3);
-        Write("Farm/Farm.csproj", $"""
+        _here.Write("Farm/Farm.csproj", $"""
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
               <ItemGroup><PackageReference Include="Akka.Cluster.Hosting" Version="{version}" /></ItemGroup>
             </Project>
             """);
-        Write("Farm/Program.cs", """
+        _here.Write("Farm/Program.cs", """
             global using Akka.Actor;
             using Akka.Cluster.Hosting; using Akka.Cluster.Sharding; using Akka.Hosting; using Akka.Remote.Hosting;
             var builder = Host.CreateApplicationBuilder(args);
@@ -90,7 +90,7 @@ public sealed class DescribeSpecs : IDisposable
             """);
         foreach (var region in regions)
         {
-            Write($"Farm/{region}.cs", $$"""
+            _here.Write($"Farm/{region}.cs", $$"""
                 public class {{region}}
                 {
                     public abstract record Message;
@@ -121,20 +121,13 @@ public sealed class DescribeSpecs : IDisposable
     [Fact]
     public async Task A_program_that_cannot_start_is_undecided()
     {
-        Write("Broken/Broken.csproj", """
+        _here.Write("Broken/Broken.csproj", """
             <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>
             """);
-        Write("Broken/Program.cs", """throw new System.Exception("The licence has expired.");""");
+        _here.Write("Broken/Program.cs", """throw new System.Exception("The licence has expired.");""");
 
         Assert.Contains("expired", await _here.Lab(3, "describe", "Broken"), StringComparison.Ordinal);
     }
 
     public void Dispose() => _here.Dispose();
-
-    private void Write(string name, string text)
-    {
-        var path = Path.Combine(_here.Folder, name);
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        File.WriteAllText(path, text);
-    }
 }

@@ -13,6 +13,14 @@ internal sealed class Workplace : IDisposable
 
     public string Folder { get; } = LabProcess.NewFolder();
 
+    /// <summary>Writes a file, and makes its folders.</summary>
+    public void Write(string name, string text)
+    {
+        var path = Path.Combine(Folder, name);
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        File.WriteAllText(path, text);
+    }
+
     /// <returns>All that it printed.</returns>
     public Task<string> Lab(int exit, params string[] arguments) => Run(exit, OwnProgram.StartInfo(arguments));
 

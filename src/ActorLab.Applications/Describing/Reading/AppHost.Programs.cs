@@ -11,7 +11,10 @@ internal sealed partial class AppHost
         if (ProjectOf(call) is not { } project)
         {
             name ??= call.TypeArgument ?? Shown(call);
-            _composition.Notes.Add($"{name} is left out, because the lab did not find its project.");
+            var isSingleFile = TextOf(call, 1, "path")?.EndsWith(".cs", StringComparison.Ordinal) == true;
+            _composition.Notes.Add(isSingleFile
+                ? $"{name} is left out, because a description can only refer to a project: make it one with dotnet project convert."
+                : $"{name} is left out, because the lab did not find its project.");
             return new(name);
         }
 

@@ -26,6 +26,22 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact]
+    public async Task The_traces_of_several_nodes_are_merged()
+    {
+        const string line = """{"index":0,"at":TIME,"kind":"KIND","where":"FROM/a","peer":"TO/a","message":1,"cause":-1,"text":"Ping"}""";
+        string Event(string time, string kind, string from, string to) =>
+            line.Replace("TIME", time).Replace("KIND", kind).Replace("FROM", from).Replace("TO", to);
+        await File.WriteAllTextAsync(At("n1.ndjson"), Event("1", "send", "n1", "n2"));
+        await File.WriteAllTextAsync(At("n2.ndjson"), Event("2", "deliver", "n2", "n1"));
+
+        var error = new StringWriter();
+        var exit = await Run(error, "diagram", At("n2.ndjson"), At("n1.ndjson"), "--shiviz", At("both.log"));
+
+        Assert.Equal((0, ""), (exit, $"{error}"));
+        Assert.Matches(@"(?m)^.*n2/a.*\{.*n1/a.*n2/a.*\}", await File.ReadAllTextAsync(At("both.log"))); // the receiver's clock has both
+    }
+
+    [Fact]
     public async Task The_text_of_a_saved_picture_marks_the_traitor_his_lie_and_the_wrong_decision()
     {
         await Draw("generals", "n=3");
