@@ -28,9 +28,10 @@ internal sealed class ProcessAgent(AgentConfig config) : NodeAgent(config, Store
             .Any(server => spellings.Intersect([server, $"{server}:{port}", Path.Combine(server, $".s.PGSQL.{port}")]).Any());
     }
 
-    private static LabStores StoresOf(AgentConfig config) => LabStores.InOwnPostgres(config, isSimulated: false) ?? new(config.Folder, config.Node)
-    {
-        KeepsJournal = config.KeepsJournal,
-        Postgres = config.Schema is null ? null : (Environment.GetEnvironmentVariable(AgentConfig.PostgresVariable)!, config.Schema),
-    };
+    private static LabStores StoresOf(AgentConfig config) =>
+        LabStores.InOwnPostgres(config, isSimulated: false) ?? new(config.Folder, config.Node)
+        {
+            KeepsJournal = config.KeepsJournal,
+            Postgres = config.Schema is null ? null : (Environment.GetEnvironmentVariable(AgentConfig.PostgresVariable)!, config.Schema),
+        };
 }

@@ -21,7 +21,7 @@ internal static class UnexpectedError
         return $"{command} failed with an unexpected {cause.GetType().Name} ({message}), and its stack trace is in {place}";
     }
 
-    /// <summary>Has an exception on any other thread end the process with a sentence too. Only a program's entry point calls this.</summary>
+    /// <summary>Reports an exception on any other thread too, and ends the process. Only an entry point calls this.</summary>
     public static void EndProcessWith(Func<Exception, int> report) =>
         AppDomain.CurrentDomain.UnhandledException += (_, uncaught) => Environment.Exit(report((Exception)uncaught.ExceptionObject));
 

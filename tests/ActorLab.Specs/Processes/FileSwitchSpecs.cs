@@ -39,8 +39,8 @@ public sealed class FileSwitchSpecs : IDisposable
         await using var lab = await LabProcess.Start(
             "--run=akka", "--nodes=1", "--hocon", Path.Combine(_here.Folder, "bank.hocon"), "--token-file", tokenFile);
 
-        Assert.Contains(
-            "teller", await _here.Lab(0, "pbm", $"127.0.0.1:{lab.Run.Port}", "--token-file=own.token", "cluster", "show"), StringComparison.Ordinal);
+        var members = await _here.Lab(0, "pbm", $"127.0.0.1:{lab.Run.Port}", "--token-file=own.token", "cluster", "show");
+        Assert.Contains("teller", members, StringComparison.Ordinal);
         Assert.Equal(token, await File.ReadAllTextAsync(tokenFile));
     }
 

@@ -126,7 +126,8 @@ public sealed class ReleasedPlaygroundSpecs
         }
     }
 
-    private static string PathOf(string release, string file) => Path.Combine(AppContext.BaseDirectory, "released", release, "browser", file);
+    private static string PathOf(string release, string file) =>
+        Path.Combine(AppContext.BaseDirectory, "released", release, "browser", file);
 
     private static JsonObject Read(string release, string file) => JsonNode.Parse(File.ReadAllText(PathOf(release, file)))!.AsObject();
 }

@@ -32,13 +32,15 @@ public sealed class UnexpectedErrorTests
         var error = new StringWriter();
         var io = new PbmIo(new BrokenReader(), TextWriter.Null, error);
         Assert.Equal(ExitCode.Failed, await PbmProgram.Run([$"{lab.Address}", "--token-file", lab.TokenPath], io, default));
-        Assert.Contains(nameof(BrokenReader), TakeTrace($"{error}", "pbm failed with an unexpected NotSupportedException"), StringComparison.Ordinal);
+        var trace = TakeTrace($"{error}", "pbm failed with an unexpected NotSupportedException");
+        Assert.Contains(nameof(BrokenReader), trace, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Neither_the_sentence_nor_the_file_has_a_secret()
     {
-        var sentence = UnexpectedError.Report("lab up", new FormatException("bad hunter2\nin two lines."), text => text.Replace("hunter2", "***"));
+        var error = new FormatException("bad hunter2\nin two lines.");
+        var sentence = UnexpectedError.Report("lab up", error, text => text.Replace("hunter2", "***"));
         Assert.Contains("(bad *** in two lines)", sentence, StringComparison.Ordinal);
         Assert.DoesNotContain("hunter2", TakeTrace(sentence, "lab up failed"), StringComparison.Ordinal);
     }
