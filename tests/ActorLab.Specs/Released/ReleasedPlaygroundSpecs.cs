@@ -91,6 +91,7 @@ public sealed class ReleasedPlaygroundSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open();
+        await page.SetViewportSizeAsync(1280, 1400); // the editor draws only the lines that are in view
         await RestoreStorage(page, Newer);
         foreach (var (fragment, lines) in Read(Newer, "reader.json")["shows"]!.AsObject())
         {
