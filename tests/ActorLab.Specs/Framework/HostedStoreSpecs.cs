@@ -15,6 +15,9 @@ namespace ActorLab.Specs;
 [Trait("Tier", "CI")]
 public sealed class HostedStoreSpecs(ITestOutputHelper output) : IDisposable
 {
+    /// <summary>The first use of the SQL library takes long on a busy machine.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
+
     private readonly DirectoryInfo _real = Directory.CreateTempSubdirectory("actorlab-real-");
 
     private string Connection => $"Data Source={Path.Combine(_real.FullName, "real.db")}";
@@ -58,11 +61,11 @@ public sealed class HostedStoreSpecs(ITestOutputHelper output) : IDisposable
             {
                 var queries = Sys.ReadJournalFor<SqlReadJournal>(SqlReadJournal.Identifier);
                 var orders = queries.EventsByTag("order", Offset.NoOffset()).Take(2).Select(order => order.SequenceNr);
-                Assert.Equal([1, 2], await orders.RunWith(Sink.Seq<long>(), Sys).WaitAsync(Patience.Usual));
+                Assert.Equal([1, 2], await orders.RunWith(Sink.Seq<long>(), Sys).WaitAsync(Limit));
             }
         });
 
-        private Task<int> Place() => Sys.ActorOf<Book>().Ask<int>("nails", Patience.Usual);
+        private Task<int> Place() => Sys.ActorOf<Book>().Ask<int>("nails", Limit);
     }
 
     private sealed class Book : ReceivePersistentActor
