@@ -12,7 +12,7 @@ internal sealed class SimulatedDiscoverer : IXunitTestCaseDiscoverer
     {
         if (SimulatedTests.IsInSimulation)
         {
-            return factAttribute is SimulatedTheoryAttribute
+            return factAttribute is ITheoryAttribute
                 ? new TheoryDiscoverer().Discover(discoveryOptions, testMethod, factAttribute)
                 : new FactDiscoverer().Discover(discoveryOptions, testMethod, factAttribute);
         }

@@ -14,7 +14,7 @@ namespace ActorLab.Testing;
 [XunitTestCaseDiscoverer(typeof(SimulatedDiscoverer))]
 public sealed class SimulatedFactAttribute(
     int runs = 100, [CallerFilePath] string? sourceFilePath = null, [CallerLineNumber] int sourceLineNumber = -1)
-    : FactAttribute(sourceFilePath, sourceLineNumber)
+    : FactAttribute(sourceFilePath, sourceLineNumber), ISimulatedTest
 {
     /// <summary>How many schedules.</summary>
     public int Runs => runs;
@@ -28,7 +28,7 @@ public sealed class SimulatedFactAttribute(
 [XunitTestCaseDiscoverer(typeof(SimulatedDiscoverer))]
 public sealed class SimulatedTheoryAttribute(
     int runs = 100, [CallerFilePath] string? sourceFilePath = null, [CallerLineNumber] int sourceLineNumber = -1)
-    : TheoryAttribute(sourceFilePath, sourceLineNumber)
+    : TheoryAttribute(sourceFilePath, sourceLineNumber), ISimulatedTest
 {
     /// <summary>How many schedules each row gets.</summary>
     public int Runs => runs;

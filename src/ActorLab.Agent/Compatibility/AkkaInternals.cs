@@ -37,6 +37,8 @@ internal static class AkkaInternals
     public static readonly AkkaMember Setup = new(AkkaUse.Agent, "Akka", "Actor.Settings", "<Setup>k__BackingField", "ActorSystemSetup");
     public static readonly AkkaMember Setups =
         new(AkkaUse.Agent, "Akka", "Actor.Setup.ActorSystemSetup", "_setups", "ImmutableDictionary`2");
+    public static readonly AkkaMember HostedExtensions =
+        new(AkkaUse.Specs, "Akka.Hosting", "AkkaConfigurationBuilder", "Extensions", "List`1");
     public static readonly AkkaMember PersistenceId = new(AkkaUse.Agent, "Akka.Persistence", "Persistence", InstanceField, "Persistence");
 
     // To tell entities from other actors.

@@ -22,6 +22,9 @@ internal enum AkkaUse
 
     /// <summary>The cluster in a browser. It runs on the lab's own version of Akka.NET.</summary>
     Browser = 16,
+
+    /// <summary>The test kit. It too does without a member that is missing.</summary>
+    Specs = 32,
 }
 
 /// <summary>A row of <see cref="AkkaInternals"/>. It is looked up when it is first needed.</summary>

@@ -9,7 +9,7 @@ namespace ActorLab.Testing;
 /// <param name="runs">How many schedules.</param>
 [AttributeUsage(AttributeTargets.Method)]
 [XunitTestCaseDiscoverer("ActorLab.Testing.SimulatedDiscoverer", "ActorLab.Testing")]
-public sealed class SimulatedFactAttribute(int runs = 100) : FactAttribute
+public sealed class SimulatedFactAttribute(int runs = 100) : FactAttribute, ISimulatedTest
 {
     /// <summary>How many schedules.</summary>
     public int Runs => runs;
@@ -19,7 +19,7 @@ public sealed class SimulatedFactAttribute(int runs = 100) : FactAttribute
 /// <param name="runs">How many schedules each row gets.</param>
 [AttributeUsage(AttributeTargets.Method)]
 [XunitTestCaseDiscoverer("ActorLab.Testing.SimulatedDiscoverer", "ActorLab.Testing")]
-public sealed class SimulatedTheoryAttribute(int runs = 100) : TheoryAttribute
+public sealed class SimulatedTheoryAttribute(int runs = 100) : TheoryAttribute, ISimulatedTest
 {
     /// <summary>How many schedules each row gets.</summary>
     public int Runs => runs;

@@ -1,5 +1,5 @@
-using System.Reflection;
 using ActorLab.Cluster;
+using ActorLab.Cluster.Inspection;
 using Akka.Configuration;
 using Akka.Hosting;
 
@@ -48,8 +48,7 @@ internal static class ApplicationSettings
             || setup.GetType().FullName!.Split('.') is ["Akka", "Remote", ..] or ["Akka", "Persistence", "Sql", ..]);
 
         // Akka.Hosting adds this list to the settings last, and has no public way to change it.
-        var extensions = typeof(AkkaConfigurationBuilder).GetField("Extensions", BindingFlags.Instance | BindingFlags.NonPublic);
-        (extensions?.GetValue(akka) as List<Type>)?.RemoveAll(type => IsDiscovery(type.FullName!));
+        (AkkaInternals.HostedExtensions.Peek(akka) as List<Type>)?.RemoveAll(type => IsDiscovery(type.FullName!));
     }
 
     private static bool IsDiscovery(string type) => type.Trim().Split('.') is ["Akka", "Management" or "Discovery", ..];
