@@ -104,4 +104,8 @@ internal static class AkkaInternals
     /// <summary>The field of <see cref="PersistenceId"/>. It is static and read-only, so reflection cannot set it.</summary>
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = InstanceField)]
     public static extern ref Persistence PersistenceInstance(Persistence? owner);
+
+    /// <summary>A shallow copy of one of Akka's objects, which the inspector may ask without changing the original.</summary>
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = nameof(MemberwiseClone))]
+    public static extern object CopyOf(object original);
 }

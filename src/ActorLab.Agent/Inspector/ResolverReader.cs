@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Remote;
@@ -65,13 +64,10 @@ internal sealed class ResolverReader(ActorSystem system, Func<Akka.Actor.Address
                 : null;
     }
 
-    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = nameof(MemberwiseClone))]
-    private static extern object CopyOf(object original);
-
     /// <summary>A strategy changes its own fields while it works out whom to down, so the questions go to a copy.</summary>
     private (string? Decision, ResolverCase? Case) DecisionOf(object strategy)
     {
-        var copy = CopyOf(strategy);
+        var copy = AkkaInternals.CopyOf(strategy);
         var inputs = (Inspected.AllMembers.Peek(copy), Inspected.Unreachable.Peek(copy),
             Inspected.StrategyReachability.Peek(copy), Inspected.StrategySeenBy.Peek(copy));
         if (inputs != _decidedFrom)

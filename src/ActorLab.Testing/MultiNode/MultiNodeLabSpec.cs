@@ -153,11 +153,13 @@ public abstract partial class MultiNodeLabSpec(SpecOptions options, ITestOutputH
     protected Task AssertOneInstanceAsync(bool allowNone = false) => AwaitAssertAsync(() =>
     {
         var homes = (from node in Current.Spec.Nodes
-                     from name in ActorTree.All((ExtendedActorSystem)node.System).Select(ActorTree.UniqueName).OfType<string>().Distinct()
-                     group node.Name by name).ToList();
-        if (homes.Find(nodes => nodes.Count() > 1) is { } twice)
+                     from actor in ActorTree.All((ExtendedActorSystem)node.System)
+                     let name = ActorTree.UniqueName(actor)
+                     where name is not null
+                     group node.Name by (Name: name, Role: ActorTree.RoleOf(((IInternalActorRef)actor).Parent))).ToList();
+        if (homes.Find(nodes => nodes.Distinct().Count() > 1) is { } twice)
         {
-            throw new SpecFailure($"One Instance is broken. The {twice.Key} is alive on {string.Join(" and ", twice)}.");
+            throw new SpecFailure($"One Instance is broken. The {twice.Key.Name} is alive on {string.Join(" and ", twice)}.");
         }
 
         if (homes.Count == 0 && !allowNone)
