@@ -1,10 +1,7 @@
-using ActorLab.Testing;
 using Akka.Actor;
 using Akka.Cluster.Tools.Singleton;
-using Xunit.Abstractions;
-using static ActorLab.Testing.Names;
 
-namespace ActorLab.Specs.Framework;
+namespace ActorLab.Specs;
 
 [Trait("Tier", "CI")]
 public sealed class SingletonRoleSpecs(ITestOutputHelper output) : MultiNodeLabSpec(Options, output)
