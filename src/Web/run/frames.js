@@ -100,8 +100,8 @@
  * @typedef {{singleton: string, buffered?: number, target?: string, role?: string}} ProxyView
  * @typedef {{name: string, isProxy: boolean, shardCount: number, entities: number, shards: ShardView[], role?: string,
  *   coordinator?: string, buffered?: number}} RegionView
- * @typedef {{region: string, moving: string[], allocations: Allocation[], neededRegions?: number, rebalanceThreshold?: number,
- *   rebalanceLimit?: number}} CoordinatorView
+ * @typedef {{region: string, moving: string[], allocations: Allocation[], neededRegions?: number, isReplicated: boolean,
+ *   rebalanceThreshold?: number, rebalanceLimit?: number}} CoordinatorView
  * @typedef {{path: string, queued: number}} MailboxView
  * @typedef {{cursor: number, events: NodeEvent[], entities: EntityStep[]}} NodeNews
  * @typedef {{count: number, role?: string}} MemberMinimum

@@ -25,7 +25,8 @@ public sealed partial class ReleasedSurfaceTests
             "ActorLab.BankNode",
         ];
         var projects = Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "ActorLab.*")
-            .Where(project => !withoutApi.Contains(Path.GetFileName(project)));
+            .Where(project => !withoutApi.Contains(Path.GetFileName(project)))
+            .Where(project => Path.GetFileName(project) != "ActorLab.Testing.Xunit3"); // it has the source of ActorLab.Testing
         string[] allInternal = ["ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded"];
         Assert.All(projects, project =>
         {
