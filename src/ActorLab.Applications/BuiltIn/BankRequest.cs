@@ -13,6 +13,7 @@ internal sealed record BankRequest(string Name, string Account = "", long Amount
         {
             "deposit" or "ticket" => new(node, $"add {key} {Amount}") { Kind = $"add {workload}", Key = key, Adds = Amount },
             "balance" or "last-ticket" => new(node, $"read {key}") { Kind = $"read {workload}", Key = key },
+            "stall" => new(node, Name) { Kind = "display", Stalls = TimeSpan.FromMilliseconds(Amount) },
             _ => new(node, Name) { Kind = Name },
         };
     }

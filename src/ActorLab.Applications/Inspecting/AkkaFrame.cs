@@ -100,7 +100,7 @@ internal enum AkkaTopic
     /// <summary>There is nothing to wait for.</summary>
     Calm,
 
-    /// <summary>A journal or a link that does not work as it should. The members need not notice that.</summary>
+    /// <summary>A journal, a link or an actor that does not work as it should. The members need not notice that.</summary>
     Impairment,
 
     /// <summary>A node that takes no part.</summary>

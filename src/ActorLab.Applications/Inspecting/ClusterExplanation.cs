@@ -8,6 +8,7 @@ namespace ActorLab.Applications;
 internal static class ClusterExplanation
 {
     private const int MaxSentences = 12;
+    private const int MinBacklog = 3;
 
     public static List<AkkaSentence> Of(long now, AkkaNode[] nodes, SingletonFrame[] singletons, FaultPlan faults)
     {
@@ -64,11 +65,23 @@ internal static class ClusterExplanation
                 + "Until its reset-timeout is over, persistent actors there can neither write nor recover.";
         }
 
+        foreach (var node in nodes.Where(node => !node.IsStale))
+        {
+            if (Array.Find(node.View?.Mailboxes ?? [], IsBacklog) is var (path, queued))
+            {
+                yield return $"On {node.Name}, {path} does not keep up: {queued:N0} messages wait in its mailbox.";
+            }
+        }
+
         if (!faults.Links.IsEmpty)
         {
             yield return $"The lab disturbs packets: {string.Join("; ", faults.Links)}.";
         }
     }
+
+    private static bool IsBacklog(Agent.MailboxView mailbox) => mailbox.Queued >= MinBacklog
+        && (mailbox.Path.StartsWith("/user/", StringComparison.Ordinal)
+            || mailbox.Path.StartsWith("/system/sharding/", StringComparison.Ordinal));
 
     private static IEnumerable<AkkaSentence> SeparateClusters(List<ClusterSide> sides)
     {

@@ -54,7 +54,7 @@ internal sealed class ClusterSide(List<NodeSnapshot> nodes)
 
     /// <summary>Where singletons belong, and where regions look for their coordinator.</summary>
     public GossipMember? OldestWith(string? role) => Gossip.Members
-        .Where(member => member.Status is not ("Joining" or "WeaklyUp") && (role is null || member.Roles.Contains(role)))
+        .Where(member => member.Status is not ("Joining" or "WeaklyUp" or "Exiting") && (role is null || member.Roles.Contains(role)))
         .MinBy(member => member.UpNumber);
 
     public AkkaSentence Says(AkkaTopic topic, string text) => new(topic, Names, text);

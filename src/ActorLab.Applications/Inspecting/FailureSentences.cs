@@ -75,7 +75,7 @@ internal static class FailureSentences
                 {
                     var level = phi < node.Settings.Threshold
                         ? string.Create(CultureInfo.InvariantCulture, $"is {phi:0.#}; at {node.Settings.Threshold}")
-                        : string.Create(CultureInfo.InvariantCulture, $"has passed {node.Settings.Threshold}, so");
+                        : string.Create(CultureInfo.InvariantCulture, $"has passed {node.Settings.Threshold}; unless one comes now,");
                     return $"{node.Node} has had no heartbeat from {peer} for {Seconds(silentMillis)}. "
                         + $"Its level of suspicion, phi, {level} it marks {peer} as unreachable.";
                 }

@@ -83,9 +83,15 @@ internal static class ShardingSentences
                 + $"{Listed(lacking, "runs", "run")} no such sharding. Start it there too, or limit it to a role.";
         }
 
-        return Array.Exists(asked.Regions, own => own.Name == region.Name && !own.IsProxy)
+        var duty = $"{text} The oldest member{WithRole(region.Role)}, {oldest.Node}, should run it, but";
+        if (!Array.Exists(asked.Regions, own => own.Name == region.Name && !own.IsProxy))
+        {
+            return $"{duty} does not host this region.";
+        }
+
+        return Array.Exists(asked.Singletons, manager => RegionOf(manager.Path) == region.Name)
             ? text
-            : $"{text} The oldest member{WithRole(region.Role)}, {oldest.Node}, should run it, but does not host this region.";
+            : $"{duty} has no singleton manager for it. That fails to start if akka.cluster.singleton.role is a role that the node lacks.";
     }
 
     /// <summary>Sharding has a replicator for each role, which starts with the first region. A proxy does not start it.</summary>

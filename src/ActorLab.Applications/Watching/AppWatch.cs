@@ -20,6 +20,7 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
     private readonly LastingOutages _outages = new();
     private KeptWrites _writes = new(startsEmpty, staleFor);
     private long? _healthySince;
+    private long _stalledUntil;
 
     public RequestLog Requests { get; } = new();
 
@@ -29,7 +30,16 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
     /// <summary>For when the journal was erased on purpose.</summary>
     public void ForgetWrites() => _writes = new(startsEmpty, staleFor);
 
-    public PendingRequest Begin(WatchedRequest request, long now) => _writes.Begin(request, now);
+    public PendingRequest Begin(WatchedRequest request, long now)
+    {
+        if (request.Stalls > TimeSpan.Zero)
+        {
+            _stalledUntil = Math.Max(_stalledUntil, now) + (long)request.Stalls.TotalMicroseconds;
+        }
+
+        _outages.Began(request);
+        return _writes.Begin(request, now);
+    }
 
     /// <param name="pending">From <see cref="Begin"/>.</param>
     /// <param name="now">When it ended.</param>
@@ -56,7 +66,7 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
     public void Look(long now, IReadOnlyList<SeenCluster> views, bool hasFaults, bool isAnyDown)
     {
         _cluster.Look(now, views, hasFaults);
-        _healthySince = _cluster.CalmSince is null || isAnyDown ? null : _healthySince ?? now;
+        _healthySince = _cluster.CalmSince is null || isAnyDown || now < _stalledUntil ? null : _healthySince ?? now;
         _outages.RecoversWithin = AppRuns.RecoveryFor(judges.LongestWait);
         _outages.Look(_healthySince);
         Requests.Advance(now);

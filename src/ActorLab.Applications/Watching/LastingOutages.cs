@@ -24,6 +24,9 @@ internal sealed class LastingOutages
     private readonly OrderedDictionary<Target, Outage> _outages = [];
     private readonly Queue<long> _lastLosses = new();
     private readonly HashSet<string> _answeredKinds = [];
+
+    /// <summary>For each kind that has never been answered, how many of its requests are under way.</summary>
+    private readonly OrderedDictionary<string, int> _unproven = [];
     private LiveVerdict? _broken;
     private long? _healthySince;
 
@@ -43,14 +46,28 @@ internal sealed class LastingOutages
         }
     }
 
+    public void Began(WatchedRequest request)
+    {
+        if (!_answeredKinds.Contains(request.Kind))
+        {
+            _unproven[request.Kind] = _unproven.GetValueOrDefault(request.Kind) + 1;
+        }
+    }
+
     public void Ended(PendingRequest pending, long now, Outcome outcome)
     {
         var request = pending.Request;
         Target[] targets = [new(request.Kind, ""), new(request.Kind, $" on {request.Node}"), new(request.Kind, $" for {request.Key}")];
         targets = request.Key is null ? targets[..^1] : targets;
+        if (_unproven.TryGetValue(request.Kind, out var underWay))
+        {
+            _unproven[request.Kind] = underWay - 1;
+        }
+
         if (outcome == Outcome.Ok)
         {
             _answeredKinds.Add(request.Kind);
+            _unproven.Remove(request.Kind);
             Array.ForEach(targets, target => _outages.Remove(target));
             return;
         }
@@ -89,6 +106,11 @@ internal sealed class LastingOutages
         if (_lastLosses.Count == DoubtfulLosses && now - _lastLosses.Peek() < RecentMicros)
         {
             return Open(RunVerdict.Undecided, $"Several requests of the last {RecentMicros / Second} s got no answer.");
+        }
+
+        if (_unproven.FirstOrDefault(kind => kind.Value > 0).Key is { } awaited)
+        {
+            return Open(RunVerdict.Undecided, $"No request “{awaited}” has been answered yet.");
         }
 
         if (_outages.Keys.FirstOrDefault(target => target.Part == "") is { } lost)

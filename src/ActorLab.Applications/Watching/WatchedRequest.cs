@@ -8,6 +8,9 @@ internal sealed record WatchedRequest(string Node, string Text)
     /// <summary>What it asks for, without its arguments, such as <c>add account</c>.</summary>
     public required string Kind { get; init; }
 
+    /// <summary>How long it keeps an actor busy on purpose, which is a fault like any other.</summary>
+    public TimeSpan Stalls { get; init; }
+
     /// <summary>The counter or set that it adds to or reads.</summary>
     public string? Key { get; init; }
 

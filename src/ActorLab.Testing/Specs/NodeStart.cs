@@ -61,6 +61,7 @@ internal static class NodeStart
     /// </summary>
     public static async Task Crash(SpecNode.Boot boot)
     {
+        Cluster.FileDurableStore.LosePendingWrites(boot.System);
         await (boot.Application?.Crash(() => Kill(boot.System)) ?? Kill(boot.System));
         boot.Lab?.Dispose();
         boot.Folder.Dispose();

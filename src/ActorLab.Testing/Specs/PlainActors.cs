@@ -49,7 +49,7 @@ internal static class PlainActors
         akka {
           actor.provider = cluster
           stdout-loglevel = OFF
-          loggers = ["{{typeof(SilentListener).AssemblyQualifiedName}}"]
+          loggers = []
           persistence.journal.plugin = akka.persistence.journal.spec
           persistence.journal.spec.class = "ActorLab.Testing.SpecJournal, ActorLab.Testing"
 
@@ -93,6 +93,17 @@ internal static class PlainActors
         }
         akka.cluster.seed-nodes = []
         """;
+
+    /// <summary>Adds the logger that serves <c>EventFilter</c> to those that the spec or its application has chosen.</summary>
+    public static Config WithListener(Config settings)
+    {
+        // An application's default logger would print to the console, and a second listener would count each event again.
+        var own = settings.GetStringList("akka.loggers", []).Where(logger =>
+            !logger.StartsWith(typeof(DefaultLogger).FullName!, StringComparison.Ordinal)
+            && !logger.StartsWith(typeof(TestEventListener).FullName!, StringComparison.Ordinal));
+        var loggers = own.Append(typeof(SilentListener).AssemblyQualifiedName!).Select(LabHocon.Quote);
+        return ConfigurationFactory.ParseString($"akka.loggers = [{string.Join(", ", loggers)}]").WithFallback(settings);
+    }
 
     /// <summary>Until all regions have registered, the first would get every shard, and a fault on another node would hit none.</summary>
     public static async Task AwaitRegions(IEnumerable<ActorSystem> systems)

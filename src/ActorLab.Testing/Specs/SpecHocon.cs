@@ -75,7 +75,7 @@ public static class SpecHocon
             return Merge([own, .. OfLab(port, options.Store)]);
         }
 
-        return Merge(
+        var merged = Merge(
         [
             "akka.coordinated-shutdown.exit-clr = off", // The process is the test runner's.
             stores?.Snapshots(own),
@@ -85,6 +85,7 @@ public static class SpecHocon
             .. PlainActors.Defaults,
             SqlPersistence.DefaultConfiguration,
         ]);
+        return PlainActors.WithListener(merged);
     }
 
     private static Config?[] OfNode(SpecOptions options, NodeId node) =>

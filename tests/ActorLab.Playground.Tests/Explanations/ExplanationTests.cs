@@ -52,6 +52,25 @@ public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper o
         await Transcript(new(3, "n3.akka.cluster.sharding.role = other\nakka.cluster.min-nr-of-members = 3", 30)));
 
     [Fact]
+    public async Task A_coordinator_whose_manager_has_failed_to_start_is_explained() => Assert.Contains(
+        "n1, should run it, but has no singleton manager for it",
+        await Transcript(new(2, "akka.cluster.singleton.role = ops", 30)), StringComparison.Ordinal);
+
+    [Fact]
+    public async Task A_singleton_does_not_wait_for_a_member_that_has_handed_it_over() => Assert.Matches(
+        "singleton tickets has run nowhere .* only after n2",
+        await Transcript(new(3, "", 22, new(12, "node stop n1"), new(12.5, "node kill n2"))));
+
+    [Fact]
+    public async Task A_stall_is_a_fault_and_has_its_sentence()
+    {
+        var transcript = await Transcript(new(1, $"{Resolver}.stable-after = 5s", 70, new TypedLine(10, "bank stall 60s")));
+
+        Assert.Matches(@"On n1, /user/display does not keep up: \d+ messages", transcript);
+        Assert.DoesNotContain("Recovery: Broken", transcript, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_hand_over_that_sticks_has_its_cause_and_the_console_has_the_whole_log_and_help()
     {
         var transcript = await Transcript(new(

@@ -29,6 +29,21 @@ public sealed class SpecStoreSpecs(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_crash_loses_a_durable_write_that_was_waiting()
+    {
+        await using var spec = await Start("akka.cluster.distributed-data.durable { keys = [visits], lmdb.write-behind-interval = 60s }");
+        var key = new GSetKey<int>("visits");
+        var update = Dsl.Update(key, GSet<int>.Empty, WriteLocal.Instance, visits => visits.Add(1));
+        await DistributedData.Get(spec[n1].System).Replicator.Ask<UpdateSuccess>(update, Patience.Usual);
+
+        await spec.Crash(n1);
+        await spec.Restart(n1);
+
+        var answer = await DistributedData.Get(spec[n1].System).Replicator.Ask(Dsl.Get(key, ReadLocal.Instance), Patience.Usual);
+        Assert.IsType<NotFound>(answer);
+    }
+
+    [Fact(Timeout = LabSpec.Limit)]
     public async Task A_durable_key_outlives_its_node_but_not_its_spec()
     {
         for (var run = 0; run < 2; run++)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text;
 using Akka.Actor;
@@ -21,6 +22,8 @@ internal sealed class FileDurableStore : UntypedActor, IWithTimers
 {
     private const string Extension = ".entry";
 
+    private static readonly ConditionalWeakTable<ActorSystem, object?> Crashed = [];
+
     private readonly Dictionary<string, DurableDataEnvelope> _pending = [];
     private readonly Serializer _serializer;
     private readonly string _folder;
@@ -39,6 +42,9 @@ internal sealed class FileDurableStore : UntypedActor, IWithTimers
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
+
+    /// <summary>A spec imitates a crash by stopping the actors. The writes that are waiting must be lost all the same.</summary>
+    public static void LosePendingWrites(ActorSystem system) => Crashed.AddOrUpdate(system, null);
 
     protected override void OnReceive(object message)
     {
@@ -63,7 +69,13 @@ internal sealed class FileDurableStore : UntypedActor, IWithTimers
         }
     }
 
-    protected override void PostStop() => WritePending();
+    protected override void PostStop()
+    {
+        if (!Crashed.TryGetValue(Context.System, out _))
+        {
+            WritePending();
+        }
+    }
 
     private void WriteAndReply(Store store)
     {

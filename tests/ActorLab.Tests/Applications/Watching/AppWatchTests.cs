@@ -60,6 +60,16 @@ public sealed class AppWatchTests
     }
 
     [Fact]
+    public void A_kind_that_waits_for_its_first_answer_is_not_green()
+    {
+        Load(5, _ => false);
+        var first = _watch.Begin(new("n1", "") { Kind = "ticket" }, _now);
+        Assert.Equal(RunVerdict.Undecided, Recovered.Verdict);
+        _watch.End(first, _now, Outcome.Ok, "");
+        Assert.Equal(RunVerdict.Holds, Recovered.Verdict);
+    }
+
+    [Fact]
     public void One_lost_request_is_no_outage_and_no_evidence()
     {
         Load(5, _ => false);
