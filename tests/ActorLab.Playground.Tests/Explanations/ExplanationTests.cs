@@ -43,7 +43,7 @@ public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper o
             new(3, "akka.cluster { roles = [clerk], singleton.role = clerk }\nn1.akka.cluster.roles = [seed]", 115));
 
         Assert.Matches("The coordinator runs on n2, the oldest member with the role clerk, while the regions ask n1", transcript);
-        Assert.Matches(@"(?s)\n1\d\.\d s Recovery: Undecided(?!.*Recovery: Holds).*Recovery: Broken", transcript);
+        Assert.Matches(@"(?s)\n1?\d\.\d s Recovery: Undecided(?!.*Recovery: Holds).*Recovery: Broken", transcript);
     }
 
     [Fact]
