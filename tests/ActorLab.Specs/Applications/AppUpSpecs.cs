@@ -31,7 +31,7 @@ public sealed class AppUpSpecs
         await lab.Succeeds("journal heal");
 
         await lab.Succeeds("partition isolate n1");
-        await lab.Shows("node list", "n1 was ended by the split-brain resolver: n1 cannot reach 2 of 3 members");
+        await lab.Shows("node list", "n1 was ended by the split-brain resolver: n1 cannot reach all members; its own side gives way");
         await lab.Shows("actor singletons", @"/user/orders +n[23]\n");
         await lab.Until(async () => (await http.GetAsync(Url(2, "ann"))).IsSuccessStatusCode, Apps.Limit, "the basket is back");
         Assert.Contains("7", await http.GetStringAsync(Url(3, "ann")), StringComparison.Ordinal);

@@ -28,12 +28,14 @@ public sealed class VirtualTimeTests(PatchedRuntime runtime)
         Assert.Equal(World.Epoch + before, DateTime.UtcNow);
 
         var moved = TimeSpan.MaxValue;
-        world.Breakpoint = (before, () =>
+        void Look()
         {
             var reached = world.Now;
             ReadClock();
             moved = world.Now - reached;
-        });
+        }
+
+        world.Breakpoint = (before, Look);
         await Task.Delay(1);
         Assert.Equal(TimeSpan.Zero, moved);
     });
