@@ -17,8 +17,13 @@ public sealed class AppUpSpecs
         Uri Url(int node, string path) => new($"http://127.0.0.1:{lab.Run.Nodes[node - 1].ClientPort}/baskets/{path}");
         async Task<bool> Adds(string path) => (await http.PostAsync(Url(2, path), null)).IsSuccessStatusCode;
         await lab.Until(() => Adds("ann/7"), Apps.Limit, "an item is added");
-        Assert.Matches(@"ann +\d +n\d\n", await lab.Succeeds("cluster-sharding show-entities baskets"));
-        Assert.Matches(@"/user/orders +n1\n", await lab.Succeeds("actor singletons"));
+
+        // Adds that timed out count towards the basket's passivation, so a read wakes it. Its node may also miss the console's time limit.
+        await lab.Until(
+            async () => (await http.GetAsync(Url(2, "ann"))).IsSuccessStatusCode
+                && Regex.IsMatch((await lab.Pbm("cluster-sharding show-entities baskets")).Output, @"ann +\d +n\d\n"),
+            Apps.Limit, "the basket is listed");
+        await lab.Shows("actor singletons", @"/user/orders +n1\n");
         Assert.Matches(@"/user/quotes +Quotes", await lab.Succeeds("actor hierarchy"));
         Assert.Equal(HttpStatusCode.Unauthorized, (await http.GetAsync(lab.NodeUri("n1", "status"))).StatusCode);
         using var foreign = lab.Http(Apps.Limit);
