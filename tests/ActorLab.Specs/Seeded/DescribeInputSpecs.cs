@@ -143,6 +143,16 @@ public sealed class DescribeInputSpecs : IDisposable
     public async Task A_cluster_that_needs_Cluster_Bootstrap_gets_three_nodes() =>
         await Describes([Apps.Source("BootstrapApp")], @"Nodes\S*\((""BootstrapApp"", )?3\)");
 
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task A_program_outside_the_cluster_is_left_out()
+    {
+        WriteProgram("Api", Hello);
+
+        var output = await Describes([Apps.Source("BootstrapApp"), "Api"], "BootstrapApp");
+        Assert.Contains("Api is left out, because it is not a member of the cluster", output, StringComparison.Ordinal);
+    }
+
     public void Dispose() => _here.Dispose();
 
     private static string NpgsqlVersion => typeof(Npgsql.NpgsqlConnection).Assembly.GetName().Version!.ToString(3);
