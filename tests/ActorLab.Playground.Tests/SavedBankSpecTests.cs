@@ -42,6 +42,20 @@ public sealed class SavedBankSpecTests
     }
 
     [Fact]
+    public void After_a_lasting_outage_each_kind_of_request_must_be_answered()
+    {
+        var settings = new BrowserCluster.NodeSettings("""
+            akka.cluster { roles = [clerk], singleton.role = clerk }
+            n1.akka.cluster.roles = [seed]
+            """);
+        var played = Played(BankProperties.Recovery) with { Requests = ["Deposit", "BalanceOf", "TakeTickets", "LastTicket", "Visit"] };
+        var spec = ClusterSpec.WithSettings(played, settings).ToSpec(Two);
+        Assert.Matches(@"(?s)RecoverAsync.*await AssertRecovery.*Deposit\(account, 1\).*TakeTickets\(1\).*branch.Visit\(\)", spec.Text);
+        Assert.Empty(spec.LeftOut);
+        Keep(spec, "outage");
+    }
+
+    [Fact]
     public void A_node_keeps_its_own_settings()
     {
         var settings = new BrowserCluster.NodeSettings("""
@@ -58,6 +72,7 @@ public sealed class SavedBankSpecTests
     [Theory]
     [InlineData(BankProperties.OneInstance)]
     [InlineData(BankProperties.WholeCluster)]
+    [InlineData(BankProperties.Recovery)]
     public void A_spec_that_cannot_check_what_was_broken_fails(string property)
     {
         var spec = Played(property, new PlayedStep.LeftOut(0, "a setting")).ToSpec(Two).Text;
@@ -76,8 +91,8 @@ public sealed class SavedBankSpecTests
 
     [Fact]
     public void The_properties_have_the_names_of_their_verdicts() => Assert.Equal(
-        (KeptWrites.Name, SingleInstanceJudge.Name, AppJudges.WholeCluster),
-        (BankProperties.Writes, BankProperties.OneInstance, BankProperties.WholeCluster));
+        (KeptWrites.Name, SingleInstanceJudge.Name, AppJudges.WholeCluster, Recovery.Name),
+        (BankProperties.Writes, BankProperties.OneInstance, BankProperties.WholeCluster, BankProperties.Recovery));
 
     private static PlayedBank Played(string broken, params List<PlayedStep> steps) => new(3, ["Deposit", "BalanceOf"], steps, [broken]);
 

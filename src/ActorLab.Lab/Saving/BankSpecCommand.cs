@@ -37,7 +37,7 @@ internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, AppRequest
                 PlayedStep.Between(edit.TraceTime, before, before with { OfJournals = edit.Plan.OfJournals })).SelectMany(some => some),
         ];
         var broken = app.Verdicts().Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => verdict.Name);
-        Seq<string> requests = ["Deposit", "BalanceOf", "TakeTickets", "LastTicket"];
+        Seq<string> requests = ["Deposit", "BalanceOf", "TakeTickets", "LastTicket", "Visit", "KnownVisits", "DisplayedTicket"];
         var spec = new PlayedBank(nodes, requests, [.. steps.OrderBy(step => step.At)], [.. broken]).ToSpec(xunit);
         return Task.FromResult((spec, spec.ToProject(ReadSources())));
     }

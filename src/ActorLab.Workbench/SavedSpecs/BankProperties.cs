@@ -6,5 +6,6 @@ internal static class BankProperties
     public const string Writes = "No Lost Writes";
     public const string OneInstance = "One Instance";
     public const string WholeCluster = "Whole Cluster";
+    public const string Recovery = "Recovery";
     public const string Answers = "Requests Are Answered";
 }

@@ -27,6 +27,7 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
     public void Write()
     {
         script.OnAll("await ServeCustomers();", script.NextBarrier());
+        RequireRecovery();
         script.OnAll(CheckAll, script.NextBarrier());
         foreach (var step in run.Steps)
         {
@@ -66,6 +67,7 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
         Serve();
         script.Once("await TestConductor.RecoverAsync();");
         script.EndBlock();
+        RequireRecovery();
         script.OnAll(
             "Assert.True(_possible.Values.Any(totals => !totals.Contains(0)), \"No write was acknowledged, so there is no evidence.\");",
             CheckAll,
@@ -81,11 +83,22 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
         script.FailFor(run.Broken.Where(property => !CanCheck(property)));
     }
 
-    /// <summary>A split needs all settings and steps of the run. A second instance that ends with its node is too brief to see.</summary>
+    /// <summary>If the run had a lasting outage, each kind of request must be answered on each node.</summary>
+    private void RequireRecovery()
+    {
+        if (run.Broken.Contains(BankProperties.Recovery))
+        {
+            script.OnAll("await AssertRecovery();", script.NextBarrier());
+        }
+    }
+
+    /// <summary>
+    /// A split or an outage needs all settings and steps of the run. A second instance that ends with its node is too brief to see.
+    /// </summary>
     private bool CanCheck(string property) => property switch
     {
         BankProperties.Writes or BankProperties.Answers => true,
-        BankProperties.WholeCluster => script.LeftOut.Count == 0,
+        BankProperties.WholeCluster or BankProperties.Recovery => script.LeftOut.Count == 0,
         BankProperties.OneInstance => script.LeftOut.Count == 0 && !_faults.OfType<FaultAction.Stop>().Any(),
         _ => false,
     };

@@ -105,7 +105,7 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
             {{steps}}
                 });
 
-            {{Customers()}}{{(steps.Contains("ServeQueue()", StringComparison.Ordinal) ? Queue() : "")}}
+            {{Customers()}}{{(steps.Contains("ServeQueue()", StringComparison.Ordinal) ? Queue() : "")}}{{Recovery()}}
 
             {{Ledger}}
             }
@@ -139,6 +139,48 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
                 Assert.True(unanswered == 0, $"{{BankProperties.Answers}} is broken. {unanswered} of 5 got no answer.");
             }
         """;
+
+    private string Recovery()
+    {
+        if (!Broken.Contains(BankProperties.Recovery))
+        {
+            return "";
+        }
+
+        List<string> checks = [];
+        if (HasAccounts)
+        {
+            checks.Add("""var accounts = _possible.Keys.Except(["tickets"]).ToList();""");
+            checks.Add("await Task.WhenAll(accounts.Select(account => Await(account, () => Deposit(account, 1))));");
+        }
+
+        if (HasTickets)
+        {
+            checks.Add("""await Await("TakeTickets", () => TakeTickets(1));""");
+        }
+
+        checks.AddRange(Requests.Intersect(["Visit", "KnownVisits", "DisplayedTicket"])
+            .Select(name => $"await Await(\"{name}\", async () => await Try(branch => branch.{name}()) is not null);"));
+        return $$"""
+
+
+                /// <summary>No fault is in force, so each kind of request must be answered on this node.</summary>
+                private async Task AssertRecovery()
+                {
+                    {{string.Join("\n        ", checks)}}
+
+                    Task Await(string what, Func<Task<bool>> isAnswered) => AwaitAssertAsync(async () =>
+                    {
+                        if (!TestConductor.IsUp(Myself))
+                        {
+                            await TestConductor.RecoverAsync();
+                        }
+
+                        Assert.True(await isAnswered(), $"{{BankProperties.Recovery}} is broken. {what} does not answer.");
+                    }, Limit);
+                }
+            """;
+    }
 
     private string Customers()
     {
