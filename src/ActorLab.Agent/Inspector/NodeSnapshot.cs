@@ -167,6 +167,9 @@ internal sealed record ManagerView(string Path, string State, bool Runs)
 
     /// <summary>What is left of the removal margin, once all older members are removed.</summary>
     public long? StartsInMillis { get; init; }
+
+    /// <summary>True while the singleton is a backoff supervisor without a child; otherwise null.</summary>
+    public bool? IsBackingOff { get; init; }
 }
 
 /// <summary>A proxy of the singleton whose manager has this path. It buffers messages while it has no target node.</summary>

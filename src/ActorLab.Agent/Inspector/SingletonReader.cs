@@ -22,6 +22,7 @@ internal sealed class SingletonReader(UniqueAddress self, Func<Akka.Actor.Addres
         var view = new ManagerView(path, state, state != "Younger" && ActorTree.ChildrenOf(actor).Any(ActorTree.IsSingleton))
         {
             Role = ActorTree.RoleOf(actor),
+            IsBackingOff = state == "Oldest" && ActorTree.ChildrenOf(actor).Any(IsBackingOff) ? true : null,
             OffersTo = Inspected.NewOldest.Peek(Inspected.ManagerData.Peek(manager)) is UniqueAddress next ? nameOf(next.Address) : null,
         };
         if (Inspected.PreviousOldest.Peek(Inspected.ManagerData.Peek(manager)) is not IEnumerable<UniqueAddress> previous)
@@ -57,4 +58,7 @@ internal sealed class SingletonReader(UniqueAddress self, Func<Akka.Actor.Addres
             Role = Inspected.ProxyRole.Peek(Inspected.ProxySettings.Peek(proxy)) is string { Length: > 0 } role ? role : null,
         };
     }
+
+    private static bool IsBackingOff(IActorRef actor) =>
+        ActorTree.InstanceOf(actor) is Akka.Pattern.BackoffSupervisorBase && !ActorTree.ChildrenOf(actor).Any();
 }

@@ -71,6 +71,12 @@ internal static class ClusterExplanation
             {
                 yield return $"On {node.Name}, {path} does not keep up: {queued:N0} messages wait in its mailbox.";
             }
+
+            foreach (var manager in (node.View?.Singletons ?? []).Where(manager => manager.IsBackingOff == true))
+            {
+                yield return $"On {node.Name}, {SingletonName(manager.Path, manager.Role)} has stopped, and gets no messages "
+                    + "until its backoff supervisor starts it again. That wait grows with each failure.";
+            }
         }
 
         if (!faults.Links.IsEmpty)

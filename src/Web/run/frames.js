@@ -95,8 +95,8 @@
  * @typedef {{strategy: string, stableAfterMillis: number, isResponsible: boolean, role?: string, decidesInMillis?: number,
  *   downsAllInMillis?: number, wouldDecide?: string, case?: ResolverCase}} ResolverView
  * @typedef {{peer: string, quarantinedUid?: number, gatedMillis?: number}} RefusedPeer
- * @typedef {{path: string, state: string, runs: boolean, role?: string, waitsFor?: string, offersTo?: string,
- *   startsInMillis?: number}} ManagerView
+ * @typedef {{path: string, state: string, runs: boolean, role?: string, waitsFor?: string, offersTo?: string, startsInMillis?: number,
+ *   isBackingOff?: boolean}} ManagerView
  * @typedef {{singleton: string, buffered?: number, target?: string, role?: string}} ProxyView
  * @typedef {{name: string, isProxy: boolean, shardCount: number, entities: number, shards: ShardView[], role?: string,
  *   coordinator?: string, buffered?: number}} RegionView

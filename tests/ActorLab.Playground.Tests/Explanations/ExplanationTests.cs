@@ -62,6 +62,11 @@ public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper o
         await Transcript(new(3, "", 22, new(12, "node stop n1"), new(12.5, "node kill n2"))));
 
     [Fact]
+    public async Task A_singleton_that_backs_off_after_its_journal_has_healed_is_named() => Assert.Matches(
+        @"(?s)types: cluster explain.*prints: On n\d, the singleton tickets has stopped, .* its backoff supervisor starts it again",
+        await Transcript(new(3, "", 30, new(12, "journal fail"), new(23, "journal heal"), new(23.5, "cluster explain"))));
+
+    [Fact]
     public async Task A_stall_is_a_fault_and_has_its_sentence()
     {
         var transcript = await Transcript(new(1, $"{Resolver}.stable-after = 5s", 70, new TypedLine(10, "bank stall 60s")));

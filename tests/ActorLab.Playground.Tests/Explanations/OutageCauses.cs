@@ -30,7 +30,7 @@ internal sealed class OutageCauses(TruthScore score)
     [
         ("account", $"{OfAny}|coordinator of accounts{OfSingleton}|is Up to run it|does not host this region|while the regions ask|"
             + "places no shard|must first read its state|has no singleton manager|is moving|still has .* assigned"),
-        ("tickets", $"{OfAny}|singleton tickets{OfSingleton}|no manager that could start it"),
+        ("tickets", $"{OfAny}|singleton tickets{OfSingleton}|no manager that could start it|tickets.* its backoff supervisor"),
     ];
 
     private readonly Dictionary<string, Outage> _outages = [];
