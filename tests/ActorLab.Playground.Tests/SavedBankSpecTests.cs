@@ -44,12 +44,8 @@ public sealed class SavedBankSpecTests
     [Fact]
     public void After_a_lasting_outage_each_kind_of_request_must_be_answered()
     {
-        var settings = new BrowserCluster.NodeSettings("""
-            akka.cluster { roles = [clerk], singleton.role = clerk }
-            n1.akka.cluster.roles = [seed]
-            """);
         var played = Played(BankProperties.Recovery) with { Requests = ["Deposit", "BalanceOf", "TakeTickets", "LastTicket", "Visit"] };
-        var spec = ClusterSpec.WithSettings(played, settings).ToSpec(Two);
+        var spec = (played with { Hocon = "akka.cluster.singleton-proxy.singleton-name = other" }).ToSpec(Two);
         Assert.Matches(@"(?s)RecoverAsync.*await AssertRecovery.*Deposit\(account, 1\).*TakeTickets\(1\).*branch.Visit\(\)", spec.Text);
         Assert.Empty(spec.LeftOut);
         Keep(spec, "outage");
