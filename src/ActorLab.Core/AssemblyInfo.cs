@@ -9,6 +9,7 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("ActorLab.Controller")]
 [assembly: InternalsVisibleTo("ActorLab.Exhibits")]
 [assembly: InternalsVisibleTo("ActorLab.Applications")]
+[assembly: InternalsVisibleTo("ActorLab.Inspection")]
 [assembly: InternalsVisibleTo("ActorLab.Programs")]
 [assembly: InternalsVisibleTo("lab")]
 [assembly: InternalsVisibleTo("ActorLab.Playground")]

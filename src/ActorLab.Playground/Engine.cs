@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Text;
 using System.Text.Json;
@@ -11,6 +12,9 @@ namespace ActorLab.Playground;
 /// <param name="report">Tells the page how far a long answer is.</param>
 internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
 {
+    /// <summary>The trimmer's name for <see cref="IsWhole"/>.</summary>
+    public const string WholeFeature = "ActorLab.Playground.IsWhole";
+
     private readonly Valencies _valencies = new();
 
     /// <summary>By the name or alias of a scenario, the type that holds its algorithm. Only that algorithm is built.</summary>
@@ -19,6 +23,10 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
     private Compiler? _compiler;
     private LessonDesk? _lessons;
     private RunFrames? _frames;
+
+    /// <summary>False in the first download, so that the trimmer leaves out lessons, specs and the compiler.</summary>
+    [FeatureSwitchDefinition(WholeFeature)]
+    private static bool IsWhole => !AppContext.TryGetSwitch(WholeFeature, out var isWhole) || isWhole;
 
     private RunFrames Frames => _frames ?? throw new BadInput("No run is open.");
 
@@ -38,12 +46,12 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
         "inspect" => Inspect(request.Text("actor")),
         "draw" => new JsonObject { ["text"] = Encoding.UTF8.GetString(DiagramData.Of(new Drawing(Run.Draw()))) },
         "schedule" => new JsonObject { ["text"] = TextOf(Steered.ToSchedule()) },
-        "spec" => RunSpec.Answer(Run, AlgorithmsFor(Run.Setup.Name), _holders, request),
+        "spec" when IsWhole => RunSpec.Answer(Run, AlgorithmsFor(Run.Setup.Name), _holders, request),
         "check" => Check(request),
         "valency" => Colour(Setup.Read(request.Object("setup")), request.List("moves").Texts("A way")),
         "hunt" => Hunt(Setup.Read(request.Object("setup"))),
-        "lesson" => Learn(request),
-        "compile" => Compile(request),
+        "lesson" when IsWhole => Learn(request),
+        "compile" when IsWhole => Compile(request),
         "grade" => _code is { Task: { } task } code ? Grading.Grade(task, code.Assembly, request.Count("part") ?? 0) : null,
         "command" => Obey(request),
         "reply" => Replies.At(Run.Now, request.Text("id")),

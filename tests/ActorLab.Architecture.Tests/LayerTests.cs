@@ -19,7 +19,12 @@ public sealed class LayerTests
         ["ActorLab.Bank"] = [],
         ["ActorLab.BankNode"] = ["ActorLab.Bank", "ActorLab.Agent"],
         ["ActorLab.Cluster"] = ["ActorLab.Core", "ActorLab.Console"],
-        ["ActorLab.Testing"] = ["ActorLab.Core", "ActorLab.Cluster", "ActorLab.Agent", "ActorLab.Workbench", "ActorLab.Controller"],
+        ["ActorLab.Inspection"] = ["ActorLab.Core", "ActorLab.Checking", "ActorLab.Console", "ActorLab.Workbench", "ActorLab.Agent"],
+        ["ActorLab.Testing"] =
+        [
+            "ActorLab.Core", "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Agent", "ActorLab.Workbench", "ActorLab.Controller",
+            "ActorLab.Inspection",
+        ],
         ["ActorLab.Workbench"] =
             ["ActorLab.Core", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation", "ActorLab.Console"],
         ["ActorLab.Controller"] =
@@ -27,7 +32,7 @@ public sealed class LayerTests
         ["ActorLab.Applications"] =
         [
             "ActorLab.Core", "ActorLab.Checking", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench",
-            "ActorLab.Controller", "ActorLab.Agent", "ActorLab.Seeded",
+            "ActorLab.Controller", "ActorLab.Agent", "ActorLab.Seeded", "ActorLab.Inspection",
         ],
         ["ActorLab.Programs"] =
         [
@@ -43,17 +48,17 @@ public sealed class LayerTests
         [
             "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation",
             "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Exhibits",
-            "ActorLab.Agent", "ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded", "ActorLab.Playground",
+            "ActorLab.Agent", "ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded", "ActorLab.Playground", "ActorLab.Inspection",
         ],
         ["ActorLab.Playground"] =
         [
             "ActorLab.Core", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Workbench",
-            "ActorLab.Exhibits", "ActorLab.Controller",
+            "ActorLab.Exhibits",
         ],
         ["ActorLab.BrowserCluster"] =
         [
-            "ActorLab.Core", "ActorLab.Console", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Seeded", "ActorLab.Agent",
-            "ActorLab.Applications", "ActorLab.Bank", "ActorLab.Playground", "ActorLab.Exhibits",
+            "ActorLab.Core", "ActorLab.Console", "ActorLab.Workbench", "ActorLab.Seeded", "ActorLab.Agent",
+            "ActorLab.Inspection", "ActorLab.Bank", "ActorLab.Playground", "ActorLab.Exhibits",
         ],
         ["ActorLab.Site"] =
         [

@@ -10,7 +10,7 @@ namespace ActorLab.Applications;
 /// </summary>
 internal static class AppJudges
 {
-    public const string WholeCluster = "Whole Cluster";
+    public const string WholeCluster = Applications.WholeCluster.Name;
     public const string EveryKey = "Every Key Answers";
     public const string EnoughAnswers = "Enough Answers";
     public const string OwnOperations = "Operations Are Answered";

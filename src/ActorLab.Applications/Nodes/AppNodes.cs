@@ -3,6 +3,7 @@ using System.Diagnostics;
 using ActorLab.Agent;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Lab;
 using ActorLab.Seeded;
 
@@ -98,7 +99,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
             ParentPid = config.ParentPid,
             Drivers = Drivers(),
             Description = Application.Description,
-            Faults = AppFaults.For(node, _supervisor.Names, plan),
+            Faults = AgentPlan.For(node, _supervisor.Names, plan),
         }));
         var postgres = Database?.AddressFor(node);
         var variables = Application.VariablesOf(node, program).Select(one => KeyValuePair.Create(one.Key, Addressed(one.Value)));
@@ -119,7 +120,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
     public object FaultsFor(string node, FaultPlan plan)
     {
         Reports.Judges.IsDisturbed |= plan != FaultPlan.None with { Version = plan.Version };
-        return AppFaults.For(node, _supervisor.Names, plan);
+        return AgentPlan.For(node, _supervisor.Names, plan);
     }
 
     public string? Hear(string node, string line) => Output.Hear(node, line);

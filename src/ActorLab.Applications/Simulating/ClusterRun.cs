@@ -1,5 +1,6 @@
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Lab;
 using ActorLab.Seeded;
 
@@ -57,7 +58,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         await cluster.Start().ConfigureAwait(false);
         var breakers = cluster.Database is null ? TimeSpan.Zero : cluster.Nodes.Max(node => node.Breakers);
         cluster.HasSpares = storm.Deploys();
-        _deployed = new DeployedNodes(nodes, patience, recovery ?? AppRuns.RecoveryFor(patience, breakers));
+        _deployed = new DeployedNodes(nodes, patience, recovery ?? RecoveryTime.For(patience, breakers));
         var plan = AppRuns.Of(_deployed, storm, run.Recording.Aims);
         Seq<JudgeOfRun> judges = [.. plan.Judges.Select(Outside)];
         var result = await Runner.Do(plan with { Judges = judges }, _ => { }, CancellationToken.None).ConfigureAwait(false);

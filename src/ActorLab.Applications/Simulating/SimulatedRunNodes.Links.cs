@@ -1,5 +1,6 @@
 using ActorLab.Agent;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Lab;
 using ActorLab.Seeded;
 
@@ -29,7 +30,7 @@ internal sealed partial class SimulatedRunNodes
         _plan = plan with { Version = _plan.Version + 1 };
         foreach (var node in _names)
         {
-            var faults = AppFaults.For(node, _names, _plan);
+            var faults = AgentPlan.For(node, _names, _plan);
             _cluster.Nodes.FirstOrDefault(one => one.Name == node)?.Peek("PUT", "faults", ForAgent(faults));
             foreach (var peer in _names.Where(peer => peer != node))
             {

@@ -1,5 +1,6 @@
 using ActorLab.Agent;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Lab;
 using ActorLab.Seeded;
 
@@ -22,7 +23,7 @@ internal sealed partial class SimulatedRunNodes : IAppHosts
     {
         _cluster = cluster;
         _names = cluster.Application.Hosts();
-        cluster.FaultsFor = node => ForAgent(AppFaults.For(node.Name, _names, _plan));
+        cluster.FaultsFor = node => ForAgent(AgentPlan.For(node.Name, _names, _plan));
         SlowServersWithNodes();
         cluster.Starting += node => Skew(_clocks.GetValueOrDefault(new NodeId(Twins.PlaceOf(node.Name))), node);
     }

@@ -8,8 +8,6 @@ namespace ActorLab.Applications;
 /// <summary>Puts an application's run together and sums it up, whether its processes are real or simulated.</summary>
 internal static class AppRuns
 {
-    public static readonly TimeSpan LeastRecovery = TimeSpan.FromSeconds(40);
-
     private const int UsersPerNode = 4;
 
     /// <exception cref="BadInput">No node has any.</exception>
@@ -80,12 +78,6 @@ internal static class AppRuns
             },
         };
     }
-
-    /// <summary>The resolver decides, the others wait as long again, and then the shards move.</summary>
-    /// <param name="patience">How long a cut must last before the cluster gives up on a node.</param>
-    /// <param name="breakers">How long a fault of the database, if there is one, keeps the circuit breakers of the stores open.</param>
-    public static TimeSpan RecoveryFor(TimeSpan patience, TimeSpan breakers = default) =>
-        TimeSpan.FromSeconds(Math.Ceiling(Math.Max(LeastRecovery.TotalSeconds, 4 * patience.TotalSeconds))) + breakers;
 
     private static Run Of(DeployedNodes nodes, AppWorkload workload, Storm storm, Pace pace, Action<string> aiming)
     {

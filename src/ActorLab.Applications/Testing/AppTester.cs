@@ -1,6 +1,7 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Lab;
 
 namespace ActorLab.Applications;
@@ -27,7 +28,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
         var application = _application
             ??= await Application.OnProcesses(named, request.Nodes, progress, stopped).ConfigureAwait(false);
         var ids = NodeId.Range(application.Nodes.Count).ToSet();
-        PlanFor(request, ids, AppRuns.LeastRecovery); // what makes no sense is refused before any process starts
+        PlanFor(request, ids, RecoveryTime.Min); // what makes no sense is refused before any process starts
         AppRuns.RequireClients(application);
         AppFaults.Require(Storm?.Plan ?? FaultPlan.None, ids, FaultHosts.ApplicationProcesses, named.UsesPostgres);
         request = request with { Name = application.Name, UsesPostgres = store.Postgres is not null };
@@ -111,7 +112,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
         {
             MinSize = minSize,
         };
-        await using var nodes = new DeployedNodes(hosts, patience, request.Recovery ?? AppRuns.RecoveryFor(patience, breakers));
+        await using var nodes = new DeployedNodes(hosts, patience, request.Recovery ?? RecoveryTime.For(patience, breakers));
         await RegionWait.UntilRegistered(lab.Nodes, nodes.Ids.Select(node => node.Name), progress, warn, stopped).ConfigureAwait(false);
         var run = Storm is { } storm
             ? AppRuns.Of(nodes, storm, _ => { })

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Agent;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Lab;
 
 namespace ActorLab.Applications;
@@ -38,7 +39,7 @@ internal sealed class LiveApp
         // A user's application may have other clients, other stores, and replicas that lag.
         _watch = app.Application.IsBuiltIn
             ? new(app.Reports.Judges, startsEmpty: !app.MayHaveOldData)
-            : new(app.Reports.Judges, startsEmpty: false, AppRuns.LeastRecovery);
+            : new(app.Reports.Judges, startsEmpty: false, RecoveryTime.Min);
         _clients = new((node, request, stopped) => client.Operate(node.Name, request, stopped), new AppWorkload(app.Application), 0)
         {
             KeepsHistory = false,

@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Lab;
 using ActorLab.Seeded;
 
@@ -47,7 +48,7 @@ internal sealed class StormJobs(JobRunner runner, Application application) : IJo
         var started = new SimulatedRunNodes(cluster);
         _patience = await cluster.Start().ConfigureAwait(false);
         cluster.HasSpares = true;
-        await using var nodes = new DeployedNodes(started, _patience, AppRuns.RecoveryFor(_patience));
+        await using var nodes = new DeployedNodes(started, _patience, RecoveryTime.For(_patience));
         if (upgrades)
         {
             await nodes.Strike(new FaultAction.Deploy(DeployStep.Upgrade, nodes.Ids[0]), CancellationToken.None).ConfigureAwait(false);

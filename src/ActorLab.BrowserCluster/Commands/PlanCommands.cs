@@ -1,6 +1,7 @@
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Lab;
 using ActorLab.Playground;
 
@@ -33,7 +34,7 @@ internal static class PlanCommands
     private static ActingCommand Cutting(PartitionSyntax shape) => new(shape.Command, (cluster, c) => new Links(cluster).Cut(c, shape));
 
     private static ActingCommand Adding(LinkSyntax syntax) =>
-        new(syntax.Command, (cluster, c) => new Links(cluster).AddRule(c, syntax, AppFaults.Require));
+        new(syntax.Command, (cluster, c) => new Links(cluster).AddRule(c, syntax, AgentPlan.Require));
 
     private sealed class Links(LiveCluster cluster) : LinkCommands(cluster.Ids)
     {

@@ -21,7 +21,7 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         Verdicts = cluster.Users.Verdicts(Time);
         if (cluster.Customers.Answers is { } answers)
         {
-            Verdicts = [.. Verdicts.Where(verdict => verdict.Name != Recovery.Name), answers.Verdict(Time)]; // it demands more
+            Verdicts = [.. Verdicts.Where(verdict => verdict.Name != LastingOutages.Name), answers.Verdict(Time)]; // it demands more
         }
 
         Periods = requests.Periods;
@@ -114,7 +114,7 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         }
 
         present.AddRange(Faults.OfJournals.Select(FaultWords.Of));
-        var bands = earlier.Where(band => !(Time - band.To > OperationLog.WindowMicros))
+        var bands = earlier.Where(band => !(Time - band.To > FaultBand.WindowMicros))
             .Select(band => band.To is null && !present.Remove(band.Text) ? band with { To = Time } : band).ToList();
         return [.. bands, .. present.Select(text => new FaultBand(Time, null, text))];
     }

@@ -2,6 +2,7 @@ using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Lab;
 
 namespace ActorLab.BrowserCluster;
@@ -116,7 +117,7 @@ internal sealed class LiveCluster
         Faults = faults;
         foreach (var node in Nodes)
         {
-            var own = AppFaults.For(node.Name, _nodes.Keys, faults);
+            var own = AgentPlan.For(node.Name, _nodes.Keys, faults);
             node.Process.Journal.Fault = own.Journal;
             foreach (var link in node.Process.Links.All)
             {

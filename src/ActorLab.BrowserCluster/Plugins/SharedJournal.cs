@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorLab.Agent;
 using Akka.Actor;
 using Akka.Persistence;
 using Akka.Persistence.Journal;

@@ -1,3 +1,4 @@
+using ActorLab.Agent;
 using Akka.Actor;
 using Akka.Persistence;
 using Akka.Persistence.Snapshot;

@@ -13,7 +13,7 @@ namespace ActorLab.Lab;
 /// <param name="Limit">See <see cref="Run.RecoversWithin"/>.</param>
 internal sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? AllUp, TimeSpan Limit)
 {
-    public const string Name = "Recovery";
+    public const string Name = LiveVerdict.RecoveryName;
 
     /// <summary>After this, the nodes that serve are left alone: one whose operations always lose against theirs is not failing to recover.</summary>
     private static readonly TimeSpan Contention = TimeSpan.FromSeconds(5);

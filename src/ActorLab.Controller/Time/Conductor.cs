@@ -8,12 +8,6 @@ namespace ActorLab.Lab;
 /// <exception cref="NodeSilent">It did not.</exception>
 internal delegate Task<TimeView> MoveTime(string node, string scenario, TimeCall call, CancellationToken stopped);
 
-/// <summary>One thing that happened while time was held.</summary>
-/// <param name="Number">From 1.</param>
-/// <param name="At">On the scenario's clock.</param>
-/// <param name="Turn">In words.</param>
-internal sealed record SlowStep(long Number, long At, ToldTurn Turn);
-
 /// <summary>
 /// Takes a scenario from event to event on its real nodes, as the simulator does in memory. A turn takes none of the scenario's time, so
 /// the roles cannot tell how slowly they are played. One caller at a time.

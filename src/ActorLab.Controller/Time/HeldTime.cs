@@ -19,29 +19,6 @@ internal sealed record TimeState(
     public long LastStep => Steps is [.., var last] ? last.Number : 0;
 }
 
-/// <summary>What time runs to: a step that <paramref name="IsIt"/>.</summary>
-internal sealed record TimeGoal(string Name, Func<SlowStep, bool> IsIt)
-{
-    public const string AnyHighlight = TimeSyntax.AnyHighlight;
-
-    /// <summary>How many of the steps that lead to a goal are told.</summary>
-    public const int StepsShown = 12;
-
-    /// <summary>The step at which time paused; null if another command came first.</summary>
-    public TaskCompletionSource<SlowStep?> Reached { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    public static TimeGoal Of(Scenario scenario, string moment)
-    {
-        var kinds = Enum.GetValues<HighlightKind>().ToDictionary(kind => kind.ToString().ToLowerInvariant());
-        var messages = MessageNames.Of(scenario);
-        return moment == AnyHighlight ? new(moment, step => step.Turn.Highlight is not null)
-            : kinds.TryGetValue(moment, out var wanted) ? new(moment, step => step.Turn.Highlight?.Kind == wanted)
-            : messages.FirstOrDefault(name => name.Equals(moment, StringComparison.OrdinalIgnoreCase)) is { } message
-                ? new(message, step => step.Turn.Kinds.Contains(message))
-            : throw new BadInput(Suggest.Unknown("moment", moment, [.. kinds.Keys, AnyHighlight, .. messages]));
-    }
-}
-
 /// <summary>The time of one scenario in the user's hand: paused, slow, or a step at a time. Commands take turns, from any thread.</summary>
 internal sealed class HeldTime : IDisposable
 {

@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using static ActorLab.Lab.SlowStep;
 
 namespace ActorLab.Lab;
 
@@ -13,17 +14,6 @@ internal static class TimeText
     public static string WaitingIn(TimeState time, bool hasTimers) =>
         $"with {Counted.Of(time.Flights.Count(flight => !flight.IsLost), "message")} in flight"
             + (hasTimers ? $" and {Counted.Of(time.Timers.Count, "timer")} armed" : "");
-
-    public static void Show(OutputWriter output, IEnumerable<SlowStep> steps)
-    {
-        foreach (var (_, at, turn) in steps)
-        {
-            output.Line(
-                Cell.Dim($"{Millis(at),10}  "), turn.What,
-                new Cell(turn.Why == "" ? "" : $" → {turn.Why}", turn.Highlight is null ? Tone.Plain : Tone.Good),
-                Cell.Dim(turn.Sends == "" ? "" : $"; sends {turn.Sends}"));
-        }
-    }
 
     public static void Show(OutputWriter output, string scenario, TimeState time, bool hasTimers)
     {
@@ -54,6 +44,4 @@ internal static class TimeText
             output.Line($"Only the next {MaxRows} are listed.", Tone.Dim);
         }
     }
-
-    private static string Millis(long micros) => micros < 10_000_000 ? $"{Math.Max(0, micros) / 1000.0:0.0} ms" : $"{micros / 1e6:0.000} s";
 }

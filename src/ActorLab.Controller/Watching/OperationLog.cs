@@ -9,7 +9,7 @@ internal sealed record Period(long From, long To, OperationCounts Counts);
 /// <summary>The operations that ended while a page was open: the last ones, and counts over the last minutes. Safe for any thread.</summary>
 internal sealed class OperationLog
 {
-    public const long WindowMicros = 180_000_000;
+    public const long WindowMicros = FaultBand.WindowMicros;
     private const long PeriodMicros = 1_900_000;
     public const long UnwatchedMicros = ActivitySampler.WatchMillis * 1000;
     private const int MaxListed = 30;

@@ -59,7 +59,11 @@ internal sealed record NodeFrame(string Name, string Life, int? Pid = null, stri
 internal sealed record RuleFrame(string Id, string Text);
 
 /// <summary>A time during which a fault was in force; it has no end while it still is.</summary>
-internal sealed record FaultBand(long From, long? To, string Text);
+internal sealed record FaultBand(long From, long? To, string Text)
+{
+    /// <summary>How far back the charts and their bands reach.</summary>
+    public const long WindowMicros = 180_000_000;
+}
 
 /// <summary>A moment with a name on the time line.</summary>
 /// <param name="At">On a lab its time, and in the browser the number of its moment.</param>

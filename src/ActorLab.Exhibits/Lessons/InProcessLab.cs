@@ -8,10 +8,7 @@ using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
 
-/// <summary>
-/// Runs a lesson's <c>lab</c> commands in this process, for the playground. It is not part of the playground's own assembly, because all
-/// that the latter can reach is in the page's first download.
-/// </summary>
+/// <summary>Runs a lesson's <c>lab</c> commands in this process, for the playground.</summary>
 internal static class InProcessLab
 {
     /// <returns>Its lines with its exit code, and the file of the violation that it has found, if any.</returns>

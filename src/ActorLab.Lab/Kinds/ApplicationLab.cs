@@ -1,6 +1,7 @@
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Inspection;
 
 namespace ActorLab.Lab;
 
@@ -97,7 +98,7 @@ internal sealed class ApplicationLab : AkkaLab
 
     protected override void RequirePossible(LinkRule rule)
     {
-        AppFaults.Require(rule);
+        AgentPlan.Require(rule);
         base.RequirePossible(rule);
     }
 

@@ -96,7 +96,7 @@ internal sealed class PausedOperations(ScenarioBoard board, LabTime labTime)
 
         _pending[new Pending(
             plan, asked is [var first, ..] ? $"{command.Name} at {first.Turn.Role}" : command.Name, running, outputs)] = true;
-        TimeText.Show(c, asked);
+        SlowStep.Show(c, asked);
         c.Line("Time is paused, so this has not ended yet. time step takes it further, and prints its answer.", Tone.Warn);
     }
 

@@ -50,7 +50,7 @@ internal abstract class TimePalette(LabTime labTime, NodeLimits limits, PausedOp
 
     protected Task Tell(CommandContext c, IReadOnlyList<SlowStep> steps)
     {
-        TimeText.Show(c, steps);
+        SlowStep.Show(c, steps);
         return operations.Report(c, awaitsOne: steps.Any(step => step.Turn.Answers));
     }
 

@@ -115,7 +115,7 @@ internal sealed class SimulatedConsole
         var steps = new List<SlowStep>();
         var isReached = false;
         FilmUntil(HasReachedGoal, Now + UsualLimit);
-        TimeText.Show(c, steps.TakeLast(TimeGoal.StepsShown));
+        SlowStep.Show(c, steps.TakeLast(TimeGoal.StepsShown));
         if (!isReached)
         {
             throw new CommandFailed($"No {goal.Name} came in time.");

@@ -16,7 +16,7 @@ internal static class AkkaPack
     /// <summary>All that it has beside .NET and the engine of the algorithms.</summary>
     public static readonly string[] Assemblies =
     [
-        .. Untrimmed, "ActorLab.Agent", "ActorLab.Applications", "ActorLab.Cluster", "ActorLab.Controller", "ActorLab.Seeded",
+        .. Untrimmed, "ActorLab.Agent", "ActorLab.Inspection", "ActorLab.Cluster", "ActorLab.Seeded",
         "Akka.Discovery", "Google.Protobuf", "Newtonsoft.Json", "Microsoft.Extensions.ObjectPool", "BouncyCastle.Cryptography",
         "System.Configuration.ConfigurationManager", "ActorLab.Exhibits",
     ];

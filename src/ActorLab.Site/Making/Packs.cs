@@ -22,13 +22,13 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 {
     /// <summary>These keep all members in <c>lean</c>, because the canonical form and the codecs read them by reflection.</summary>
     private static readonly string[] Untrimmed =
-        ["ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Simulation", "ActorLab.Models", "ActorLab.Playground", "MemoryPack.Core"];
+        ["ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Simulation", "ActorLab.Models", "MemoryPack.Core"];
 
     /// <summary>Only the compiling of a reader's code calls it, which happens with <c>whole</c>.</summary>
     private const string NotInLean = "System.Reflection.Metadata.dll";
 
     private static readonly string[] Engine =
-        [.. Untrimmed, "ActorLab.Checking", "ActorLab.Console", "ActorLab.Workbench", "System.IO.Hashing"];
+        [.. Untrimmed, "ActorLab.Checking", "ActorLab.Console", "ActorLab.Playground", "ActorLab.Workbench", "System.IO.Hashing"];
     private static readonly string[] Signatures = ["BouncyCastle.Cryptography"];
 
     private static readonly string[] Exhibits =
@@ -103,14 +103,14 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 
     private byte[] Smallest(string name, List<SiteFile> files) => name switch
     {
-        "lean" => Trimmed(files, Untrimmed, keepsLessons: false),
-        "akka" => Trimmed(files, AkkaPack.Untrimmed),
+        "lean" => Trimmed(files, Untrimmed, keepsEngine: true),
+        "akka" => Trimmed(files, AkkaPack.Untrimmed, keepsEngine: false),
         "runtime" => Compress(files, CompressionLevel.SmallestSize),
         _ => Compress(files, CompressionLevel.Optimal),
     };
 
-    private byte[] Trimmed(List<SiteFile> files, string[] roots, bool keepsLessons = true) =>
-        Compress([.. Trimmer.Trim(inputs, files, roots, keepsLessons).Select(MetadataColumns.Transpose)], CompressionLevel.SmallestSize);
+    private byte[] Trimmed(List<SiteFile> files, string[] roots, bool keepsEngine) =>
+        Compress([.. Trimmer.Trim(inputs, files, roots, keepsEngine).Select(MetadataColumns.Transpose)], CompressionLevel.SmallestSize);
 
     private static byte[] Compress(List<SiteFile> files, CompressionLevel level)
     {

@@ -13,18 +13,32 @@ internal sealed record SiteFile(string Name, byte[] Bytes)
 internal static class Trimmer
 {
     /// <summary>These are not roots, but much of them stays, and nothing reads their attributes.</summary>
-    private static readonly string[] Tools = ["ActorLab.Checking", "ActorLab.Workbench", "ActorLab.Console"];
+    private static readonly string[] Tools = ["ActorLab.Checking", "ActorLab.Workbench", "ActorLab.Console", "ActorLab.Playground"];
 
     private static readonly string[] FeaturesLeftOut =
     [
         "System.Diagnostics.Tracing.EventSource.IsSupported", "System.Diagnostics.Debugger.IsSupported",
         "System.Diagnostics.Metrics.Meter.IsSupported", "System.Runtime.Serialization.EnableUnsafeBinaryFormatterSerialization",
         "System.Resources.ResourceManager.AllowCustomResourceTypes", "System.StartupHookProvider.IsSupported",
-        "System.Reflection.Metadata.MetadataUpdater.IsSupported",
+        "System.Reflection.Metadata.MetadataUpdater.IsSupported", Engine.WholeFeature,
     ];
 
+    /// <summary>What JavaScript calls, and the generated code that registers it.</summary>
+    private const string EngineEntry = """
+        <linker>
+          <assembly fullname="ActorLab.Playground">
+            <type fullname="ActorLab.Playground.Browser" />
+            <type fullname="System.Runtime.InteropServices.JavaScript.*" />
+          </assembly>
+        </linker>
+        """;
+
     /// <summary>Returns all members of the roots, and of the other assemblies only what the roots can reach.</summary>
-    public static List<SiteFile> Trim(Inputs inputs, List<SiteFile> assemblies, IEnumerable<string> roots, bool keepsLessons)
+    /// <param name="inputs">Has the trimmer.</param>
+    /// <param name="assemblies">All that the roots may need.</param>
+    /// <param name="roots">Names of assemblies.</param>
+    /// <param name="keepsEngine">Whether the entry of the algorithms' engine is a root too.</param>
+    public static List<SiteFile> Trim(Inputs inputs, List<SiteFile> assemblies, IEnumerable<string> roots, bool keepsEngine)
     {
         var folder = Directory.CreateTempSubdirectory("actorlab-trim-");
         try
@@ -32,11 +46,8 @@ internal static class Trimmer
             var given = folder.CreateSubdirectory("given").FullName;
             var trimmed = folder.CreateSubdirectory("trimmed").FullName;
             assemblies.ForEach(file => File.WriteAllBytes(Path.Combine(given, file.Name), file.Bytes));
-            if (!keepsLessons)
-            {
-                LeanEngine.RemoveLessons(given);
-            }
-
+            var entry = Path.Combine(folder.FullName, "entry.xml");
+            File.WriteAllText(entry, keepsEngine ? EngineEntry : "<linker />");
             foreach (var name in roots.Concat(Tools))
             {
                 CompilerMetadata.RemoveFrom(Path.Combine(given, $"{name}.dll"));
@@ -47,7 +58,7 @@ internal static class Trimmer
                 "-d", given, "-out", trimmed, "--trim-mode", "link", "--action", "link", "--skip-unresolved", "true", "--notrimwarn",
                 .. roots.SelectMany(name => new[] { "-a", Path.Combine(given, $"{name}.dll"), "all" }),
                 .. FeaturesLeftOut.SelectMany(feature => new[] { "--feature", feature, "false" }),
-                "--feature", "System.Globalization.Invariant", "true",
+                "--feature", "System.Globalization.Invariant", "true", "-x", entry,
             ]);
             var kept = Directory.GetFiles(trimmed, "*.dll").Order();
             return [.. kept.Select(file => new SiteFile(Path.GetFileName(file), File.ReadAllBytes(file)))];

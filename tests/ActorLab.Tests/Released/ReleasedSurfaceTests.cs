@@ -27,7 +27,7 @@ public sealed partial class ReleasedSurfaceTests
         var projects = Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "ActorLab.*")
             .Where(project => !withoutApi.Contains(Path.GetFileName(project)))
             .Where(project => Path.GetFileName(project) != "ActorLab.Testing.Xunit3"); // it has the source of ActorLab.Testing
-        string[] allInternal = ["ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded"];
+        string[] allInternal = ["ActorLab.Applications", "ActorLab.Inspection", "ActorLab.Programs", "ActorLab.Seeded"];
         Assert.All(projects, project =>
         {
             var hasShipped = File.ReadLines(Path.Combine(project, "PublicAPI.Shipped.txt")).Count() > 1;

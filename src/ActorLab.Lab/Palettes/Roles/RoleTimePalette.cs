@@ -45,7 +45,7 @@ internal sealed class RoleTimePalette(ScenarioBoard board, LabTime labTime, Node
         {
             time.LastGoal = past.Number;
             c.Line("You have already stepped over it:", Tone.Dim);
-            TimeText.Show(c, [past]);
+            SlowStep.Show(c, [past]);
             return;
         }
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using ActorLab.BrowserCluster;
+using ActorLab.Agent;
 using Akka.Actor;
 using Akka.Persistence;
 using Akka.Persistence.Journal;

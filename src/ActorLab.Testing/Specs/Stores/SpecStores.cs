@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using ActorLab.BrowserCluster;
+using ActorLab.Agent;
 using ActorLab.Cluster;
 using ActorLab.Core;
 using Akka.Configuration;

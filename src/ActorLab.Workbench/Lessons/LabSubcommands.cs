@@ -1,4 +1,3 @@
-using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
@@ -44,31 +43,6 @@ internal static class LabSubcommands
     public static IEnumerable<string> ValuesOf(string name, List<string> words) => words.Index()
         .Where(word => word.Item == name)
         .SelectMany(word => words.Skip(word.Index + 1).TakeWhile(value => !value.StartsWith('-')));
-
-    /// <summary>Runs one to its end, or kills it and all that it started.</summary>
-    /// <returns>Its lines, and then its exit code.</returns>
-    /// <exception cref="BadInput">A lesson may not run it.</exception>
-    public static async Task<IReadOnlyList<Output>> Run(string line, CancellationToken stopped)
-    {
-        var words = CommandLine.Split(line);
-        if (WhyNot(words) is { } why)
-        {
-            throw new BadInput(why);
-        }
-
-        var start = OwnProgram.StartInfo(words.Skip(1));
-        var folder = Directory.CreateTempSubdirectory("actorlab-lesson-");
-        start.WorkingDirectory = start.Environment["TMPDIR"] = folder.FullName;
-        try
-        {
-            var result = await ChildProcesses.Run(start, stopped).ConfigureAwait(false);
-            return OutputsOf(result.Output, result.Errors, result.ExitCode);
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
-    }
 
     /// <summary>What a lesson sees of the lines that a command wrote.</summary>
     public static IReadOnlyList<Output> OutputsOf(IEnumerable<string> lines, IEnumerable<string> errors, int exitCode) =>

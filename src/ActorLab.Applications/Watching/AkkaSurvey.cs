@@ -7,11 +7,6 @@ namespace ActorLab.Lab;
 /// <summary>Asks the nodes about their actor systems.</summary>
 internal sealed class AkkaSurvey(NodeSurvey survey, NodeClient client) : IAkkaSurvey
 {
-    /// <param name="running">The nodes whose processes run.</param>
-    public static CommandFailed NoAnswer(IEnumerable<string> running) => new(running.ToList() is [_, ..] names
-        ? $"No answer came in time from {string.Join(", ", names)}, although each is running. This machine may be busy: try again."
-        : "No node is running. node list shows their processes.");
-
     public Task<T> Ask<T>(string? node, string question, CancellationToken stopped)
         where T : class => client.Read<T>(survey.Asked(node), $"akka/{question}", stopped);
 
@@ -50,5 +45,5 @@ internal sealed class AkkaSurvey(NodeSurvey survey, NodeClient client) : IAkkaSu
     }
 
     private static CommandFailed NoAnswer(IEnumerable<NodeInfo> nodes) =>
-        NoAnswer(nodes.Where(node => node.Life == NodeLife.Running).Select(node => node.Name));
+        IAkkaSurvey.NoAnswer(nodes.Where(node => node.Life == NodeLife.Running).Select(node => node.Name));
 }

@@ -7,7 +7,7 @@ internal sealed class RequestLog
 {
     private const long SecondMicros = 1_000_000;
     private const long PeriodMicros = 2 * SecondMicros;
-    private const long WindowMicros = Lab.OperationLog.WindowMicros;
+    private const long WindowMicros = FaultBand.WindowMicros;
     private const int MaxListed = 30;
 
     private static readonly CountsFrame Nothing = new(0, 0, 0, 0, 0);

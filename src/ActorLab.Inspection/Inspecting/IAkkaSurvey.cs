@@ -6,6 +6,11 @@ namespace ActorLab.Lab;
 /// <summary>Asks nodes about their actor systems, whether they are processes or those of a stopped simulation.</summary>
 internal interface IAkkaSurvey
 {
+    /// <param name="running">The nodes whose processes run.</param>
+    static CommandFailed NoAnswer(IEnumerable<string> running) => new(running.ToList() is [_, ..] names
+        ? $"No answer came in time from {string.Join(", ", names)}, although each is running. This machine may be busy: try again."
+        : "No node is running. node list shows their processes.");
+
     /// <summary>Asks the named node, or else the first that runs.</summary>
     Task<T> Ask<T>(string? node, string question, CancellationToken stopped)
         where T : class;

@@ -1,5 +1,6 @@
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Lab;
 
 namespace ActorLab.Applications;
@@ -10,6 +11,8 @@ namespace ActorLab.Applications;
 /// </summary>
 internal sealed class LastingOutages
 {
+    public const string Name = LiveVerdict.RecoveryName;
+
     private const string Claim = "Once the faults are over and the cluster has had time to recover, each kind of request is answered.";
     private const long Second = 1_000_000;
 
@@ -31,7 +34,7 @@ internal sealed class LastingOutages
     private long? _healthySince;
 
     /// <summary>How long the cluster may take, by its own settings.</summary>
-    public TimeSpan RecoversWithin { get; set; } = AppRuns.LeastRecovery;
+    public TimeSpan RecoversWithin { get; set; } = RecoveryTime.Min;
 
     /// <param name="healthySince">Since when all nodes run and are one cluster, without a fault; null if that is not so.</param>
     public void Look(long? healthySince)
@@ -120,10 +123,10 @@ internal sealed class LastingOutages
 
         return _answeredKinds.Count == 0
             ? Open(RunVerdict.NotReached, "No request has ended yet.")
-            : new(Recovery.Name, Claim, RunVerdict.Holds, now, $"The last request of each kind was answered: {Kinds()}.");
+            : new(Name, Claim, RunVerdict.Holds, now, $"The last request of each kind was answered: {Kinds()}.");
     }
 
-    private static LiveVerdict Open(RunVerdict verdict, string sentence) => new(Recovery.Name, Claim, verdict, 0, sentence);
+    private static LiveVerdict Open(RunVerdict verdict, string sentence) => new(Name, Claim, verdict, 0, sentence);
 
     private string Kinds() => Phrases.Listed(_answeredKinds.Order(StringComparer.Ordinal));
 
@@ -138,7 +141,7 @@ internal sealed class LastingOutages
         {
             var sentence = $"{target.Unanswered(outage)}, although all nodes were one cluster without a fault for "
                 + $"{Durations.Format(RecoversWithin)}.";
-            _broken ??= new(Recovery.Name, Claim, RunVerdict.Broken, now, sentence);
+            _broken ??= new(Name, Claim, RunVerdict.Broken, now, sentence);
         }
     }
 

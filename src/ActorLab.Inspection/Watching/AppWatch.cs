@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Lab;
 
 namespace ActorLab.Applications;
@@ -67,7 +68,7 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
     {
         _cluster.Look(now, views, hasFaults);
         _healthySince = _cluster.CalmSince is null || isAnyDown || now < _stalledUntil ? null : _healthySince ?? now;
-        _outages.RecoversWithin = AppRuns.RecoveryFor(judges.LongestWait);
+        _outages.RecoversWithin = RecoveryTime.For(judges.LongestWait);
         _outages.Look(_healthySince);
         Requests.Advance(now);
     }

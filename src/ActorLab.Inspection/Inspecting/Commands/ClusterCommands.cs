@@ -50,7 +50,7 @@ internal sealed class ClusterCommands(IInspectedCluster cluster)
     {
         List<NodeSnapshot> snapshots = [.. frame.Nodes.Where(node => !node.IsStale).Select(node => node.View).OfType<NodeSnapshot>()];
         var running = frame.Nodes.Where(node => node.Life is "running" or "silent").Select(node => node.Name);
-        return snapshots.Count > 0 ? snapshots : throw Lab.AkkaSurvey.NoAnswer(running);
+        return snapshots.Count > 0 ? snapshots : throw Lab.IAkkaSurvey.NoAnswer(running);
     }
 
     private static IEnumerable<string> DutiesOf(string node, NodeSnapshot view)

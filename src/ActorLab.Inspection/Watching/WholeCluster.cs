@@ -14,6 +14,8 @@ internal sealed record SeenCluster(string Node, IReadOnlyList<SeenMember>? Membe
 /// </summary>
 internal sealed class WholeCluster
 {
+    public const string Name = "Whole Cluster";
+
     private const string Claim = "Once the faults are over, the running nodes are one cluster again.";
 
     /// <summary>Views are read at different moments, and a program may notice a split and restart itself.</summary>
@@ -40,7 +42,7 @@ internal sealed class WholeCluster
         if (now - _splitSince >= SplitSeconds * 1_000_000L)
         {
             var sentence = $"{split} were still separate clusters after {SplitSeconds} s without a fault. Clusters never merge.";
-            Verdict = new(AppJudges.WholeCluster, Claim, RunVerdict.Broken, now, sentence);
+            Verdict = new(Name, Claim, RunVerdict.Broken, now, sentence);
         }
         else if (obstacle is not null)
         {
@@ -49,11 +51,11 @@ internal sealed class WholeCluster
         else
         {
             var sentence = $"Each running node sees {NamesIn(views[0])} as up and reachable, and no other member.";
-            Verdict = new(AppJudges.WholeCluster, Claim, RunVerdict.Holds, now, sentence);
+            Verdict = new(Name, Claim, RunVerdict.Holds, now, sentence);
         }
     }
 
-    private static LiveVerdict Undecided(string sentence) => new(AppJudges.WholeCluster, Claim, RunVerdict.Undecided, 0, sentence);
+    private static LiveVerdict Undecided(string sentence) => new(Name, Claim, RunVerdict.Undecided, 0, sentence);
 
     private static string NamesIn(SeenCluster view) => string.Join(", ", view.Members!.Select(member => member.Node));
 

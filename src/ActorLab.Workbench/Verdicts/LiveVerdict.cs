@@ -10,6 +10,9 @@ namespace ActorLab.Lab;
 /// <param name="Sentence">What was false, why it is not judged, or what it was judged on.</param>
 internal sealed record LiveVerdict(string Name, string Claim, RunVerdict Verdict, long At, string Sentence) : IVerdictRow
 {
+    /// <summary>The property that requests are answered again after the faults, in a test and in a running lab.</summary>
+    public const string RecoveryName = "Recovery";
+
     private const long MaxLagMicros = 3_000_000;
 
     /// <summary>The verdict in the words that the live page's feed was released with.</summary>

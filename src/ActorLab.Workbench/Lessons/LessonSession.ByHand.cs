@@ -29,7 +29,7 @@ internal sealed partial class LessonSession
     /// <exception cref="BadInput">A lesson may not run it.</exception>
     public async Task<IReadOnlyList<Output>> RunLab(string line, CancellationToken stopped)
     {
-        var outputs = await LabSubcommands.Run(line, stopped).ConfigureAwait(false);
+        var outputs = await host.Run(line, stopped).ConfigureAwait(false);
         if (Awaited() is ({ } command, var awaited) && CommandLine.Split(awaited).SequenceEqual(CommandLine.Split(line)))
         {
             Heard(command, outputs);

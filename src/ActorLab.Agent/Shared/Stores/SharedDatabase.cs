@@ -3,7 +3,7 @@ using Akka.Persistence;
 using Akka.Persistence.Journal;
 using Akka.Serialization;
 
-namespace ActorLab.BrowserCluster;
+namespace ActorLab.Agent;
 
 /// <summary>
 /// What all nodes store, in a browser or in a multi-node spec. It outlives them, and no partition cuts a node off from it.
