@@ -26,12 +26,13 @@ internal sealed partial class AppHost
 
         var argument = call.Argument(call.TypeArgument is null ? 2 : 1, "launchProfileName");
         var profile = _constants.TextOf(argument);
-        if (profile is null && (argument is not ([] or ["null"]) || call.Names.Contains("configure")))
+        var hasNone = $"{argument}" == "null";
+        if (profile is null && ((argument is not null && !hasNone) || call.Named("configure") is not null))
         {
             _notRead.Add($"the choice of a launch profile for {name}");
         }
 
-        var program = argument is ["null"] ? new(name, project) : LaunchProfile.Read(name, project, _composition, profile, appHost: path);
+        var program = hasNone ? new(name, project) : LaunchProfile.Read(name, project, _composition, profile, appHost: path);
         _composition.Programs.Add(program);
         return new(name) { Program = program };
     }
@@ -66,11 +67,12 @@ internal sealed partial class AppHost
             case "WithReference" when other?.Text() is { } connection:
                 var connectionName = TextOf(call, 1, "connectionName");
                 program.Variables[$"ConnectionStrings__{connectionName ?? other.Name}"] = connection;
-                return connectionName is not null || call.Argument(1, "connectionName") is [];
-            case "WithArgs" when call.Arguments.ConvertAll(_constants.TextOf) is var words && !words.Contains(null):
+                return connectionName is not null || call.Argument(1, "connectionName") is null;
+            case "WithArgs" when call.Arguments.ConvertAll(word => _constants.TextOf(word.Expression)) is var words
+                && !words.Contains(null):
                 program.Arguments.AddRange(words!);
                 return true;
-            case "WithHttpEndpoint" or "WithHttpsEndpoint" when call.Argument(2, "name") is not []:
+            case "WithHttpEndpoint" or "WithHttpsEndpoint" when call.Argument(2, "name") is not null:
                 var endpoint = TextOf(call, 2, "name");
                 resource.Endpoints.Add(endpoint ?? "http");
                 return endpoint is not null && IsHarmless(call);

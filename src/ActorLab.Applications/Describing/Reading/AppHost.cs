@@ -1,4 +1,6 @@
 using ActorLab.Lab;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace ActorLab.Applications;
 
@@ -53,10 +55,10 @@ internal sealed partial class AppHost(string path, UsersRepository repository)
         }
 
         _composition.Files.Add(main);
-        var tokens = CallChains.TokensOf(UsersRepository.Read(main));
-        var others = AppHostSource.FilesOf(path, repository).Except([main]).Select(UsersRepository.TextOf).Select(CallChains.TokensOf);
-        _constants = new SourceConstants(tokens, others, expression => ResourceOf(expression)?.Text());
-        var chains = CallChains.In(tokens);
+        var file = CallChains.Parse(UsersRepository.Read(main));
+        var others = AppHostSource.FilesOf(path, repository).Except([main]).Select(UsersRepository.TextOf).Select(CallChains.Parse);
+        _constants = new SourceConstants(file, others, expression => ResourceOf(expression)?.Text());
+        var chains = CallChains.In(file);
         _builder = chains.Find(chain => chain.Calls[0].Method == "CreateBuilder")?.Variable;
         foreach (var chain in chains)
         {
@@ -71,14 +73,22 @@ internal sealed partial class AppHost(string path, UsersRepository repository)
         _composition.Note(_notStarted, names => $"The lab does not start {names}.");
         _composition.Note(_notRead, names => $"The lab does not run the AppHost, so it does not know what these do: {names}.");
         _composition.Note(
-            tokens.Intersect(["if", "switch", "for", "foreach", "while"]).Select(keyword => $"\"{keyword}\""),
+            WordsOf(file).Intersect(["if", "switch", "for", "foreach", "while"]).Select(keyword => $"\"{keyword}\""),
             names => $"The lab does not follow the AppHost's {names}: it takes every statement once.");
+        if (file.GetDiagnostics().FirstOrDefault(found => found.Severity == DiagnosticSeverity.Error) is { } error)
+        {
+            var line = error.Location.GetLineSpan().StartLinePosition.Line + 1;
+            _composition.Notes.Add($"The lab cannot parse line {line} of {Path.GetFileName(main)}, so it may have missed something there.");
+        }
+
         return _composition;
     }
 
+    private static IEnumerable<string> WordsOf(SyntaxNode node) => node.DescendantTokens().Select(token => token.Text);
+
     /// <summary>With <c>env</c>, an endpoint's port becomes a variable.</summary>
     private static bool IsHarmless(ChainedCall call) =>
-        Harmless.Any(start => call.Method.StartsWith(start, StringComparison.Ordinal)) && !call.Names.Contains("env");
+        Harmless.Any(start => call.Method.StartsWith(start, StringComparison.Ordinal)) && call.Named("env") is null;
 
     /// <returns>Null unless the chain ends with a resource.</returns>
     private Resource? Follow(CallChain chain)
@@ -110,8 +120,9 @@ internal sealed partial class AppHost(string path, UsersRepository repository)
     private void NoteIfItMatters(ChainedCall call, bool isOfBuilder)
     {
         var matters = isOfBuilder || call.Method.StartsWith("With", StringComparison.Ordinal)
-            || call.Arguments.SelectMany(tokens => tokens).Any(token => token == _builder || _variables.ContainsKey(token));
-        if (matters && !IsHarmless(call) && call.Method is not ("Build" or "Run" or "RunAsync" or "ConfigureAwait"))
+            || call.Arguments.SelectMany(argument => WordsOf(argument.Expression))
+                .Any(word => word == _builder || _variables.ContainsKey(word));
+        if (matters && !IsHarmless(call) && call.Method is not ("Build" or "Run" or "RunAsync" or "ConfigureAwait" or "nameof"))
         {
             _notRead.Add(Shown(call));
         }
@@ -119,7 +130,7 @@ internal sealed partial class AppHost(string path, UsersRepository repository)
 
     private Resource? Add(Resource? parent, ChainedCall call)
     {
-        var name = call.Argument(0, "name") is [var only] && _variables.ContainsKey(only) ? null : TextOf(call, 0, "name");
+        var name = _variables.ContainsKey($"{call.Argument(0, "name")}") ? null : TextOf(call, 0, "name");
         if (call.Method is "AddProject" or "AddCSharpApp")
         {
             return AddProgram(call, name);
@@ -139,7 +150,7 @@ internal sealed partial class AppHost(string path, UsersRepository repository)
         if (call.Method is "AddParameter")
         {
             // Without a value here, it comes from the AppHost's own settings or secrets.
-            var isSecret = call.Argument(3, "secret") is not ([] or ["false"]) || SecretSpellings.PartsOf(name, "any text").Count > 0;
+            var isSecret = $"{call.Argument(3, "secret")}" is not ("" or "false") || SecretSpellings.PartsOf(name, "any text").Count > 0;
             return new(name) { Value = isSecret ? Password : TextOf(call, 1, "value") ?? Password };
         }
 
@@ -176,15 +187,15 @@ internal sealed partial class AppHost(string path, UsersRepository repository)
     private string? TextOf(ChainedCall call, int place, string parameter) => _constants.TextOf(call.Argument(place, parameter));
 
     /// <summary>A variable, an endpoint of one, or a resource that is added on the spot.</summary>
-    private Resource? ResourceOf(string[] expression)
+    private Resource? ResourceOf(ExpressionSyntax? expression)
     {
-        if (expression is [var variable])
+        if (expression is IdentifierNameSyntax variable)
         {
-            return _variables.GetValueOrDefault(variable);
+            return _variables.GetValueOrDefault(variable.Identifier.Text);
         }
 
-        if (_nesting == MaxNesting || CallChains.In(expression) is not [var chain] || chain.Length != expression.Length
-            || chain.Calls.SkipLast(1).Any(call => call.Method == "GetEndpoint"))
+        var chain = expression is InvocationExpressionSyntax ? CallChains.EndingAt(expression) : null;
+        if (chain is null || _nesting == MaxNesting || chain.Calls.SkipLast(1).Any(call => call.Method == "GetEndpoint"))
         {
             return null;
         }
@@ -198,7 +209,7 @@ internal sealed partial class AppHost(string path, UsersRepository repository)
     /// <summary>Quotes no string but the name of a variable, since any other may be a secret.</summary>
     private string Shown(ChainedCall call)
     {
-        var first = string.Concat(call.Arguments.FirstOrDefault() ?? []);
+        var first = $"{call.Arguments.FirstOrDefault()?.Expression}";
         var name = call.Method == "WithEnvironment" ? TextOf(call, 0, "name") : null;
         var isName = first.All(letter => char.IsLetterOrDigit(letter) || letter is '.' or '_');
         return $"{call.Method}({name ?? (isName ? first : "...")})";

@@ -1,4 +1,7 @@
 using System.Text.RegularExpressions;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace ActorLab.Applications;
 
@@ -6,98 +9,69 @@ namespace ActorLab.Applications;
 /// <param name="Variable">The one that gets the result; null for none.</param>
 /// <param name="Receiver">The variable that it begins with; empty if it begins with a call.</param>
 /// <param name="Calls">In order.</param>
-internal sealed record CallChain(string? Variable, string Receiver, List<ChainedCall> Calls)
-{
-    /// <summary>How many tokens it has, from its receiver on.</summary>
-    public int Length { get; init; }
-}
+internal sealed record CallChain(string? Variable, string Receiver, List<ChainedCall> Calls);
 
 /// <param name="Method">Its name.</param>
 /// <param name="TypeArgument">The last name in its angle brackets; null without them.</param>
-/// <param name="Arguments">The tokens of each, without a parameter's name.</param>
-/// <param name="Names">The parameter that each argument names; null for one that names none.</param>
-internal sealed record ChainedCall(string Method, string? TypeArgument, List<string[]> Arguments, List<string?> Names)
+/// <param name="Arguments">In order.</param>
+internal sealed record ChainedCall(string Method, string? TypeArgument, List<ArgumentSyntax> Arguments)
 {
-    /// <summary>The tokens of the argument with this name, or else of an unnamed one at this place; empty if there is neither.</summary>
-    public string[] Argument(int place, string name) => Names.IndexOf(name) is >= 0 and var named ? Arguments[named]
-        : place < Names.Count && Names[place] is null ? Arguments[place]
-        : [];
+    public ExpressionSyntax? Named(string name) => Arguments.Find(argument => argument.NameColon?.Name.Identifier.Text == name)?.Expression;
+
+    /// <summary>The argument with this name, or else an unnamed one at this place; null if there is neither.</summary>
+    public ExpressionSyntax? Argument(int place, string name) =>
+        Named(name) ?? (Arguments.ElementAtOrDefault(place) is { NameColon: null } unnamed ? unnamed.Expression : null);
 }
 
 /// <summary>Finds the chains of calls in C#. It follows no condition, loop or method: it reads each statement once, in order.</summary>
 internal static partial class CallChains
 {
-    public static string[] TokensOf(string source) =>
-        [.. Token().Matches(source).Where(match => !match.Groups["skipped"].Success).Select(match => match.Value)];
+    /// <summary>Every branch of an <c>#if</c> counts, like those of an <c>if</c>.</summary>
+    public static SyntaxNode Parse(string source) => SyntaxFactory.ParseCompilationUnit(
+        Conditional().Replace(source, ""),
+        options: new CSharpParseOptions(LanguageVersion.Preview).WithFeatures([new("FileBasedProgram", "true")]));
 
-    public static List<CallChain> In(string source) => In(TokensOf(source));
+    /// <summary>Leaves out the chains inside arguments.</summary>
+    public static List<CallChain> In(SyntaxNode file) =>
+    [
+        .. file.DescendantNodes(node => node is not ArgumentListSyntax)
+            .Where(node => node is InvocationExpressionSyntax or ObjectCreationExpressionSyntax)
+            .Where(node => node.Parent is not MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax })
+            .OrderBy(node => node.Span.End).Select(EndingAt),
+    ];
 
-    public static List<CallChain> In(string[] tokens)
+    public static CallChain EndingAt(SyntaxNode last)
     {
-        var chains = new List<CallChain>();
-        for (var at = 0; at < tokens.Length; at++)
+        var calls = new List<ChainedCall>();
+        var start = (SyntaxNode?)last;
+        while (start is InvocationExpressionSyntax call)
         {
-            var start = at;
-            var calls = new List<ChainedCall>();
-            var beginsWithCall = tokens.AsSpan(at) is [[>= 'A' and <= 'Z', ..], "(", ..];
-            if (beginsWithCall)
-            {
-                var first = CallAt(tokens, at);
-                calls.Add(first.Call);
-                at = first.End;
-            }
-
-            while (tokens.AsSpan(at + 1) is [".", _, "(" or "<", ..] && CallAt(tokens, at + 2) is var (call, end))
-            {
-                calls.Add(call);
-                at = end;
-            }
-
-            if (calls.Count > 0)
-            {
-                var variable = tokens.AsSpan(0, start) is [.., var assigned, "="] ? assigned : null;
-                chains.Add(new(variable, beginsWithCall ? "" : tokens[start], calls) { Length = at + 1 - start });
-            }
+            var member = call.Expression as MemberAccessExpressionSyntax;
+            calls.Add(CallOf(member?.Name ?? call.Expression, call.ArgumentList));
+            start = member?.Expression;
         }
 
-        return chains;
-    }
-
-    /// <returns>The call, and the place of its last token.</returns>
-    private static (ChainedCall Call, int End) CallAt(string[] tokens, int name)
-    {
-        var open = Array.IndexOf(tokens, "(", name) is >= 0 and var found ? found : tokens.Length - 1;
-        var arguments = new List<string[]>();
-        var names = new List<string?>();
-        var from = open + 1;
-        var at = from;
-        for (var depth = 0; at < tokens.Length && depth >= 0; at++)
+        if (start is ObjectCreationExpressionSyntax creation)
         {
-            depth += tokens[at] switch
-            {
-                "(" or "[" or "{" => 1,
-                ")" or "]" or "}" => -1,
-                _ => 0,
-            };
-            if (depth < 0 || (depth == 0 && tokens[at] == ","))
-            {
-                arguments.Add(tokens[from..at] is [_, ":", .. var value] ? value : tokens[from..at]);
-                names.Add(tokens[from..at] is [var parameter, ":", ..] ? parameter : null);
-                from = at + 1;
-            }
+            calls.Add(CallOf(creation.Type, creation.ArgumentList));
         }
 
-        return (new(tokens[name], open > name + 2 ? tokens[open - 2] : null, arguments, names), at - 1);
+        calls.Reverse();
+        var variable = last.Parent switch
+        {
+            EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax declared } => declared.Identifier.Text,
+            AssignmentExpressionSyntax assignment => LastNameIn(assignment.Left),
+            _ => null,
+        };
+        return new(variable, start is null ? "" : LastNameIn(start), calls);
     }
 
-    [GeneratedRegex(
-        """"
-        (?<skipped> //.* | /\*(?s:.*?)(\*/|\z) | ^[\ \t]*\#.* )    # comments and directives
-        | \$*"""(?s:.*?)("""|\z)                                  # a raw string
-        | \$?@\$?"([^"]|"")*"?                                    # a verbatim string
-        | \$"(\\.|\{\{|\{[^{}\n]*\}|[^"\\\n])*"?                  # an interpolated string, whose holes may have quotes
-        | "(\\.|[^"\\\n])*"? | '\\?.' | \w+ | \S
-        """",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Token();
+    public static string LastNameIn(SyntaxNode node) => node.GetLastToken().Text;
+
+    private static ChainedCall CallOf(ExpressionSyntax method, ArgumentListSyntax? list) => method is GenericNameSyntax generic
+        ? new(generic.Identifier.Text, LastNameIn(generic.TypeArgumentList.Arguments[^1]), [.. list?.Arguments ?? []])
+        : new(LastNameIn(method), null, [.. list?.Arguments ?? []]);
+
+    [GeneratedRegex(@"^[ \t]*#(if|elif|else|endif)\b.*", RegexOptions.Multiline)]
+    private static partial Regex Conditional();
 }

@@ -73,8 +73,16 @@ internal static class Compositions
     private static bool IsComposition(string path) =>
         File.Exists(path) && (Path.GetExtension(path) is ".yml" or ".yaml" || UsersRepository.IsAppHost(path));
 
-    private static Composition Read(string file, UsersRepository repository) =>
-        UsersRepository.IsAppHost(file) ? new AppHost(file, repository).Read() : new ComposeFile(file, repository).Read();
+    private static Composition Read(string file, UsersRepository repository)
+    {
+        if (!UsersRepository.IsAppHost(file))
+        {
+            return new ComposeFile(file, repository).Read();
+        }
+
+        SdkRoslyn.Require();
+        return new AppHost(file, repository).Read();
+    }
 
     /// <summary>A folder with one project stands for that project.</summary>
     private static string Resolve(string path)

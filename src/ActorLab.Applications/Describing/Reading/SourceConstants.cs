@@ -1,149 +1,116 @@
-using System.Text.RegularExpressions;
 using ActorLab.Lab;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace ActorLab.Applications;
 
 /// <summary>Works out the strings and numbers of an AppHost that need no code to run.</summary>
-internal sealed partial class SourceConstants
+internal sealed class SourceConstants
 {
     /// <summary>Definitions may form a cycle, or double a text again and again.</summary>
-    private const int MaxSteps = 200, MaxTokens = 100;
+    private const int MaxSteps = 200;
 
-    /// <summary>Each assignment by the name that it sets, with that name's path through its classes, such as <c>.Names.Api</c>.</summary>
-    private readonly ILookup<string, (string Path, string[] Value)> _assignments;
-    private readonly Func<string[], string?> _ofResource;
+    private readonly ILookup<string, Assignment> _assignments;
+    private readonly Func<ExpressionSyntax, string?> _ofResource;
     private int _steps;
 
-    /// <param name="main">The tokens of the AppHost's main file, whose variables count too if they are set once.</param>
-    /// <param name="others">The tokens of each further file, of which only constants and static fields count.</param>
+    /// <param name="main">The AppHost's main file, whose variables count too if they are set once.</param>
+    /// <param name="others">The further files, of which only constants and static fields count.</param>
     /// <param name="ofResource">The text of an expression that is a resource; null for any other.</param>
-    public SourceConstants(string[] main, IEnumerable<string[]> others, Func<string[], string?> ofResource)
+    public SourceConstants(SyntaxNode main, IEnumerable<SyntaxNode> others, Func<ExpressionSyntax, string?> ofResource)
     {
         _ofResource = ofResource;
-        _assignments = others.SelectMany(tokens => AssignmentsIn(tokens, isMain: false)).Concat(AssignmentsIn(main, isMain: true))
-            .ToLookup(assignment => assignment.Path.Split('.')[^1]);
+        var constants = others.SelectMany(file => file.DescendantNodes()).OfType<FieldDeclarationSyntax>().Where(IsConstant);
+        _assignments = constants.SelectMany(constant => constant.Declaration.Variables).Concat(main.DescendantNodes())
+            .Select(AssignmentIn).OfType<Assignment>().ToLookup(assignment => assignment.Name);
     }
 
     /// <summary>The values that were used, and have a secret's name.</summary>
     public List<string> Secrets { get; } = [];
 
     /// <returns>Null if only running the code would tell.</returns>
-    public string? TextOf(string[] expression)
+    public string? TextOf(ExpressionSyntax? expression)
     {
         _steps = 0;
-        return Evaluate(expression, scope: "");
+        return Evaluate(expression);
     }
 
-    private static IEnumerable<(string Path, string[] Value)> AssignmentsIn(string[] tokens, bool isMain)
-    {
-        var scopes = new Stack<string>([""]);
-        var declared = "";
-        var isStatic = false;
-        for (var at = 0; at < tokens.Length; at++)
-        {
-            switch (tokens[at..Math.Min(at + 4, tokens.Length)])
-            {
-                case ["class" or "struct" or "record", var name, ..]:
-                    declared = $".{name}";
-                    break;
-                case ["const", ..] or ["static", "readonly", ..]:
-                    isStatic = true;
-                    break;
-                case ["{", ..]:
-                    scopes.Push(scopes.Peek() + (scopes.Count < MaxTokens ? declared : ""));
-                    declared = "";
-                    break;
-                case ["}", ..] when scopes.Count > 1:
-                    scopes.Pop();
-                    break;
-                case [";", ..]:
-                    declared = "";
-                    isStatic = false;
-                    break;
-                case [var name, "=", not ("=" or ">"), ..] when isMain || isStatic:
-                    var value = tokens.Skip(at + 2).Take(MaxTokens).TakeWhile(token => token is not (";" or ","));
-                    yield return ($"{scopes.Peek()}.{name}", [.. value]);
-                    break;
-                case [_, "+" or "-" or "*", "=" or "+" or "-", ..] or [_, "?", "?", "="] or ["+", "+", _, ..] when isMain:
-                    yield return ($"{scopes.Peek()}.{tokens[tokens[at] == "+" ? at + 2 : at]}", []);
-                    break;
-                default:
-                    break; // it sets nothing
-            }
-        }
-    }
+    private static bool IsConstant(FieldDeclarationSyntax declaration) => declaration.Modifiers.Any(SyntaxKind.ConstKeyword)
+        || (declaration.Modifiers.Any(SyntaxKind.StaticKeyword) && declaration.Modifiers.Any(SyntaxKind.ReadOnlyKeyword));
 
-    private static string? Unescaped(string text)
+    private static Assignment? AssignmentIn(SyntaxNode node) => node switch
     {
-        try
-        {
-            return Regex.Unescape(text);
-        }
-        catch (ArgumentException)
-        {
-            return null;
-        }
-    }
+        VariableDeclaratorSyntax { Initializer.Value: var value } variable => new(ScopeOf(node), variable.Identifier.Text, value),
+        AssignmentExpressionSyntax set => Setting(set.Left, set.OperatorToken.Text == "=" ? set.Right : null),
+        PrefixUnaryExpressionSyntax { OperatorToken.Text: "++" or "--" } step => Setting(step.Operand, null),
+        PostfixUnaryExpressionSyntax { OperatorToken.Text: "++" or "--" } step => Setting(step.Operand, null),
+        _ => null,
+    };
+
+    private static Assignment Setting(SyntaxNode target, ExpressionSyntax? value) =>
+        new(ScopeOf(target), CallChains.LastNameIn(target), value);
+
+    /// <summary>The classes around a node, such as <c>.Names.Web</c>.</summary>
+    private static string ScopeOf(SyntaxNode node) =>
+        string.Concat(node.Ancestors().OfType<TypeDeclarationSyntax>().Reverse().Select(type => $".{type.Identifier.Text}"));
 
     private static string? Joined(List<string?> parts) => parts.Contains(null) ? null : string.Concat(parts);
 
-    [GeneratedRegex(@"(\{\{|\}\}|\{[^{}]*\})")]
-    private static partial Regex Hole();
+    /// <summary>Two numbers may be added, or joined as strings.</summary>
+    private static string? Added(List<string?> sides) => sides.TrueForAll(side => long.TryParse(side, out _)) ? null : Joined(sides);
 
-    private string? Evaluate(string[] tokens, string scope)
+    private string? Evaluate(ExpressionSyntax? expression) => ++_steps > MaxSteps ? null : expression switch
     {
-        if (++_steps > MaxSteps)
-        {
-            return null;
-        }
-
-        if (Array.LastIndexOf(tokens, "+") is > 0 and var plus)
-        {
-            // Two numbers may be added, or joined as strings.
-            List<string?> sides = [Evaluate(tokens[..plus], scope), Evaluate(tokens[(plus + 1)..], scope)];
-            return sides.TrueForAll(side => long.TryParse(side, out _)) ? null : Joined(sides);
-        }
-
-        return tokens switch
-        {
-            [] or [['"', '"', '"', ..] or ['$', '"', '"', '"', ..]] => null,
-            [['@', '"', .. var text, '"']] => text.Replace("\"\"", "\"", StringComparison.Ordinal),
-            [['"', .. var text, '"']] => Unescaped(text),
-            [['$', '"', .. var text, '"']] => Joined([.. Hole().Split(text).Select(part => Interpolated(part, scope))]),
-            [var number] when number.All(char.IsAsciiDigit) => number,
-            [.. var value, ".", "ToString", "(", ")"] => Evaluate(value, scope),
-            [.. var value, ".", "ToLower" or "ToLowerInvariant", "(", ")"] => Evaluate(value, scope)?.ToLowerInvariant(),
-            ["nameof", "(", .. var path, ")"] when !path.Contains(")") => path.LastOrDefault(),
-            _ => _ofResource(tokens) ?? Named(tokens, scope),
-        };
-    }
-
-    private string? Interpolated(string part, string scope) => part switch
-    {
-        "{{" or "}}" => part[..1],
-        ['{', .. var hole, '}'] => Evaluate(CallChains.TokensOf(hole), scope),
-        _ => Unescaped(part),
+        null => null,
+        LiteralExpressionSyntax { Token.Value: string or int or long } literal => literal.Token.ValueText,
+        BinaryExpressionSyntax { OperatorToken.Text: "+" } sum => Added([Evaluate(sum.Left), Evaluate(sum.Right)]),
+        InterpolatedStringExpressionSyntax { StringEndToken.Text: "\"" } text => Joined([.. text.Contents.Select(Interpolated)]),
+        InvocationExpressionSyntax { Expression: IdentifierNameSyntax { Identifier.Text: "nameof" }, ArgumentList.Arguments: [var named] }
+            => CallChains.LastNameIn(named),
+        InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax member, ArgumentList.Arguments: [] } =>
+            member.Name.Identifier.Text switch
+            {
+                "ToString" => Evaluate(member.Expression),
+                "ToLower" or "ToLowerInvariant" => Evaluate(member.Expression)?.ToLowerInvariant(),
+                _ => _ofResource(expression),
+            },
+        _ => _ofResource(expression) ?? Named(expression),
     };
 
-    private string? Named(string[] tokens, string scope)
+    private string? Interpolated(InterpolatedStringContentSyntax part) => part switch
     {
-        if (tokens.Where((_, place) => place % 2 == 1).Any(token => token != "."))
+        InterpolatedStringTextSyntax text => text.TextToken.ValueText.Replace("{{", "{").Replace("}}", "}"),
+        InterpolationSyntax { AlignmentClause: null, FormatClause: null } hole => Evaluate(hole.Expression),
+        _ => null,
+    };
+
+    private string? Named(ExpressionSyntax expression)
+    {
+        if (!expression.DescendantNodesAndSelf().All(node => node is IdentifierNameSyntax or MemberAccessExpressionSyntax))
         {
             return null;
         }
 
-        var path = $".{string.Concat(tokens)}";
-        var candidates = _assignments[tokens[^1]].ToList();
-        var found = candidates.FindAll(candidate => candidate.Path == scope + path);
+        var name = CallChains.LastNameIn(expression);
+        var path = $".{string.Concat(expression.DescendantTokens())}";
+        var candidates = _assignments[name].ToList();
+        var found = candidates.FindAll(candidate => candidate.Path == ScopeOf(expression) + path);
         if (found.Count == 0)
         {
             // The name may lack its outer classes, or have its namespace.
             found = candidates.FindAll(candidate => candidate.Path.EndsWith(path, StringComparison.Ordinal)
-                || (candidate.Path.LastIndexOf('.') > 0 && path.EndsWith(candidate.Path, StringComparison.Ordinal)));
+                || (candidate.Scope != "" && path.EndsWith(candidate.Path, StringComparison.Ordinal)));
         }
 
-        var text = found is [var only] ? Evaluate(only.Value, only.Path[..only.Path.LastIndexOf('.')]) : null;
-        Secrets.AddRange(SecretSpellings.PartsOf(tokens[^1], text ?? ""));
+        var text = found is [var only] ? Evaluate(only.Value) : null;
+        Secrets.AddRange(SecretSpellings.PartsOf(name, text ?? ""));
         return text;
+    }
+
+    /// <summary>Sets a variable. Its value is null if it depends on the earlier one.</summary>
+    private sealed record Assignment(string Scope, string Name, ExpressionSyntax? Value)
+    {
+        public string Path => $"{Scope}.{Name}";
     }
 }

@@ -90,15 +90,6 @@ public sealed class CompositionTests : IDisposable
     }
 
     [Theory]
-    [InlineData("a.B(")]
-    [InlineData("a.B<")]
-    [InlineData("a.B<C")]
-    [InlineData("x = a.B(\"c")]
-    [InlineData("a.B(c, /* d")]
-    public void Source_that_breaks_off_is_read_as_far_as_it_goes(string source) =>
-        Assert.Equal("B", Assert.Single(CallChains.In(source)).Calls[0].Method);
-
-    [Theory]
     [InlineData("services: [password: hunter2", 1)]
     [InlineData("[", 5_000)]
     [InlineData("a: 1\na: 2\n", 1)]

@@ -67,6 +67,7 @@ public sealed class OmissionTests : IDisposable
 
     [Theory]
     [InlineData("Local", "back")]
+    [InlineData("$\"{{{Local}}}\"", "{back}")]
     [InlineData("name: Names.Web.Api", "shop-api")]
     [InlineData("Shared.Names.Jobs.Api", "jobs")]
     [InlineData("$\"{Local}-\" + nameof(Projects.Api).ToLowerInvariant()", "back-api")]
@@ -135,6 +136,13 @@ public sealed class OmissionTests : IDisposable
     [InlineData("api.WithLogin(\"kettle\");", @"WithLogin\(\.\.\.\)")]
     [InlineData("b.AddPostgres(\"pg\").AddDatabase(\"db\").WithCreationScript(sql);", "WithCreationScript")]
     [InlineData("foreach (var x in args) { b.AddRedis(x); }", "AddRedis.*foreach")]
+    [InlineData("new Wiring(b);", @"Wiring\(b\)")]
+    [InlineData("\n#if DEBUG\nb.AddOne();\n#else\nb.AddOther();\n#endif\n", "AddOne.*AddOther")]
+    [InlineData("a.B(", "cannot parse line")]
+    [InlineData("a.B<", "cannot parse line")]
+    [InlineData("a.B<C", "cannot parse line")]
+    [InlineData("x = a.B(\"c", "cannot parse line")]
+    [InlineData("a.B(c, /* d", "cannot parse line")]
     public void What_an_AppHost_does_in_other_ways_is_noted(string source, string note) =>
         Assert.Matches(note, string.Concat(Aspire($"var api = b.AddProject<Projects.Api>(\"api\"); {source}").Notes));
 
