@@ -11,6 +11,7 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("ActorLab.Applications")]
 [assembly: InternalsVisibleTo("ActorLab.Inspection")]
 [assembly: InternalsVisibleTo("ActorLab.Programs")]
+[assembly: InternalsVisibleTo("ActorLab.Testing")]
 [assembly: InternalsVisibleTo("lab")]
 [assembly: InternalsVisibleTo("ActorLab.Playground")]
 [assembly: InternalsVisibleTo("ActorLab.BrowserCluster")]

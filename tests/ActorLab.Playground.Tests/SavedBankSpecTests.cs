@@ -95,7 +95,7 @@ public sealed class SavedBankSpecTests
     private static List<PlayedStep> Slow(int millis) =>
     [
         .. Nodes.Select(node => new PlayedStep.Fault(10 * Second, new FaultAction.Journal(node, TimeSpan.FromMilliseconds(millis)))),
-        new PlayedStep.JournalsHeal(13 * Second),
+        .. Nodes.Select(node => new PlayedStep.Fault(13 * Second, new FaultAction.Journal(node))),
     ];
 
     /// <summary>The files of a later example replace those of an earlier one.</summary>

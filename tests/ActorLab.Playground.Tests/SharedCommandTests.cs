@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Console;
 using ActorLab.Lab;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Playground;
 
@@ -35,12 +36,13 @@ public sealed class SharedCommandTests
     {
         await using var supervisor = new Supervisor(["n1"], null!, node => node, TimeSpan.FromSeconds(1));
         var survey = new NodeSurvey(supervisor, null!, null!, null!);
+        var network = new NetworkFaultCommands(null!, null!, null!);
         Palette[] cluster =
         [
             new AkkaNodePalette(supervisor, null!, null!, new(null!, null!), null!).Palette,
-            new PartitionPalette(survey, null!, null!) { Footnote = "" }.Palette,
-            new LinkPalette(survey, null!, null!, null!, null!) { Summary = "" }.Palette,
-            new ClocksPalette(supervisor, survey, null!, new(survey, null!, null!, null!)).Palette,
+            new PartitionPalette(survey, null!, null!, network) { Footnote = "" }.Palette,
+            new LinkPalette(survey, null!, null!, network) { Summary = "" }.Palette,
+            new ClocksPalette(supervisor, survey, null!, new(null!, null!)).Palette,
             new RoleTimePalette(null!, null!, null!, null!).Palette,
             new RoleLivePalette(null!, survey, null!, null!, null!).Palette,
         ];

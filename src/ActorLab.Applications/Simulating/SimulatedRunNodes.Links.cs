@@ -11,14 +11,9 @@ internal sealed partial class SimulatedRunNodes
 {
     private FaultPlan With(FaultAction action) => action switch
     {
-        FaultAction.Cut cut => _plan with { Cuts = cut.Links },
-        FaultAction.Heal => _plan with { Cuts = [] },
-        FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Plugin => _plan.WithJournalFault(action),
-        FaultAction.Messages messages => _plan with { Messages = messages.Rules },
         FaultAction.SetLinks links => _plan with { Links = [.. _plan.Links.Where(rule => rule.Id.StartsWith("plan.")), .. links.Rules] },
         FaultAction.Pause or FaultAction.Stop => _plan, // the node is not running
-        _ when FaultsInForce.RuleOf(action) is var (id, rule) => _plan.WithRule(id, rule),
-        _ => throw new CannotSimulate($"\"{FaultWords.Of(action)}\" cannot strike a simulated application."),
+        _ => _plan.After(action) ?? throw new CannotSimulate($"\"{FaultWords.Of(action)}\" cannot strike a simulated application."),
     };
 
     /// <summary>TCP loses nothing, so Akka's packets are dropped by the agent, as on processes. The network does the rest.</summary>

@@ -84,9 +84,9 @@ internal sealed class StageRecorder
 
             nodes.Add(new NodeFrame(node.Name, node switch
             {
-                { Process.IsDead: true } => "down",
-                { IsRunning: false } => "paused",
-                _ => snapshot is not null || (bool?)node.Peek("GET", "ready") == true ? "running" : "starting",
+                { Process.IsDead: true } => NodeState.Down,
+                { IsRunning: false } => NodeState.Paused,
+                _ => snapshot is not null || (bool?)node.Peek("GET", "ready") == true ? NodeState.Running : NodeState.Starting,
             }));
         }
 

@@ -166,7 +166,7 @@ internal sealed class LiveApp
     private bool HasFaults() => _faults.Flapping is not null
         || _faults.Current is not { Links.IsEmpty: true, Messages.IsEmpty: true, OfJournals.IsEmpty: true }
         || _faults.Current.Cuts.Any(cut => IsAlive(_supervisor[cut.From.Name]) && IsAlive(_supervisor[cut.To.Name]))
-        || _supervisor.Nodes.Any(node => node.Life == NodeLife.Paused || node.StarvedSince is not null);
+        || _supervisor.Nodes.Any(node => node.Life == NodeLife.Paused || node.IsStarved);
 
     private bool Serves(Address client) =>
         _supervisor[client.Node.Name] is { Life: NodeLife.Running } node && _upInStart.GetValueOrDefault(node.Name) == node.Starts;

@@ -1,5 +1,6 @@
 using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Core;
 
 namespace ActorLab.BrowserCluster;
 
@@ -28,12 +29,7 @@ internal sealed class BrowserBank(Func<LiveCluster> reach) : IBankHost
     public Task Restart(CommandContext c, bool erasesJournal, CancellationToken stopped)
     {
         var cluster = reach();
-        foreach (var node in cluster.Nodes.ToList())
-        {
-            cluster.Kill(node);
-            cluster.Start(node.Name);
-        }
-
+        _ = cluster.Inject(new([.. cluster.Ids.Select(node => new FaultAction.Reboot(node))]), stopped);
         if (erasesJournal)
         {
             cluster.EraseJournal();

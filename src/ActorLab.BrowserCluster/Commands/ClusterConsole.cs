@@ -3,13 +3,13 @@ using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserCluster;
 
 /// <summary>The console at one moment of a run. No time passes while a command runs, so a request ends at a later moment.</summary>
 internal sealed class ClusterConsole
 {
-    private readonly HashSet<Command> _acting = new(ReferenceEqualityComparer.Instance);
     private readonly Set<NodeId> _ids;
     private readonly Func<LiveCluster> _reach;
     private readonly int _moment;
@@ -25,29 +25,37 @@ internal sealed class ClusterConsole
         var verdict = FaultSyntax.Verdict with { Parameters = [FaultSyntax.Verdict.Parameters[0].Optional()], Example = "live verdict" };
         var tail = LogSyntax.Tail with { Parameters = [LogSyntax.Grep, LogSyntax.OfNodes, LogSyntax.Lines.Or(40)] };
         var inspector = new InspectorPalettes(new InProcessCluster(() => now.Akka, node => reach()[node].View));
-        var actor = inspector.Actor;
-        _acting.Add(actor.Commands.Single(command => command.Name == "crash"));
+        var nodes = new NodeFaultCommands(reach);
+        var network = new NetworkFaultCommands(reach, rule => reach().Admit(rule), () => reach().LastRule + 1);
         var requests = hasBank ? new BankPalette(new BrowserBank(reach)).Palette : NodeReplica.PaletteOver(reach);
-        _acting.UnionWith(requests.Commands.Where(command => command.Name != BankPalette.Defaults.Name));
         Palettes = new PaletteSet(
         [
-            InspectorPalettes.With(inspector.Cluster, NodeCommands.OnMembers.Select(Acts)),
+            InspectorPalettes.With(inspector.Cluster,
+            [
+                OnCluster(AkkaSyntax.Leave, MembershipCommands.Leave), OnCluster(AkkaSyntax.Down, MembershipCommands.Down),
+                OnCluster(AkkaSyntax.Join, MembershipCommands.Join), OnCluster(AkkaSyntax.DownUnreachable, MembershipCommands.DownLost),
+            ]),
             inspector.Sharding,
-            actor,
+            inspector.Actor,
             inspector.Remote,
             new Palette("node", FaultSyntax.NodeSummary,
             [
-                .. NodeCommands.OnProcesses.Select(Acts),
-                With(FaultSyntax.List, c => c.Table(["node", "process"], now.Akka.Nodes.Select(Cell[] (node) => [node.Name, node.Life]))),
+                .. nodes.Common, nodes.Starve, nodes.Stop(LiveCluster.StopsWithin), nodes.Start, nodes.Restart,
+                OnCluster(AkkaSyntax.Add, MembershipCommands.Add),
+                With(FaultSyntax.List, c =>
+                    c.Table(["node", "process"], now.Akka.Nodes.Select(Cell[] (node) => [node.Name, node.Life.ToWord()]))),
             ]),
             new Palette("partition", PartitionSyntax.Summary,
-                [.. PlanCommands.OnCuts.Select(Acts), With(PartitionSyntax.Show, c => PartitionSyntax.ShowCuts(c, _ids, now.Faults.Cuts))]),
+            [
+                .. network.Partitions("n1|n2,n3"), network.Heal,
+                With(PartitionSyntax.Show, c => PartitionSyntax.ShowCuts(c, _ids, now.Faults.Cuts)),
+            ]),
             new Palette("link", "Delay or drop the packets between nodes.",
             [
-                .. PlanCommands.OnRules.Select(Acts),
+                network.Adding(LinkSyntax.Drop), network.Adding(LinkSyntax.Delay), network.Clear,
                 With(LinkSyntax.Show, c => c.Table(LinkSyntax.Columns, now.Faults.Links.Select(LinkSyntax.RowOf))),
             ]),
-            new Palette("journal", JournalSyntax.Summary, [.. PlanCommands.OnJournals.Select(Acts)]),
+            new Palette("journal", JournalFaultCommands.Summary, new JournalFaultCommands(reach).All),
             new Palette("log", LogSyntax.Summary, [With(tail, c => ShowLog(c, now)), With(LogSyntax.Peek, c => ShowLog(c, now))]),
             new Palette("live", "The verdict.", [With(verdict, c => VerdictTable.Show(c, now.Verdicts, ClusterMoment.NameOf))]),
             requests,
@@ -57,7 +65,7 @@ internal sealed class ClusterConsole
     public PaletteSet Palettes { get; }
 
     /// <exception cref="BadInput">It is none of these commands.</exception>
-    public bool OnlyReads(string line) => !_acting.Contains(Parse(line).Command);
+    public bool OnlyReads(string line) => Parse(line).Command.OnlyReads;
 
     /// <summary>A refusal is thrown, unless the command only reads and has printed something.</summary>
     public Reply Run(string line)
@@ -76,7 +84,7 @@ internal sealed class ClusterConsole
 
         reply.Await("the nodes", TimeSpan.MaxValue, () => work.IsCompleted, () => work.GetAwaiter().GetResult());
         reply.Poll(TimeSpan.Zero);
-        if (reply.Failure is { } refusal && (reply.Outputs.Count == 0 || _acting.Contains(command)))
+        if (reply.Failure is { } refusal && (reply.Outputs.Count == 0 || !command.OnlyReads))
         {
             throw refusal;
         }
@@ -115,12 +123,7 @@ internal sealed class ClusterConsole
         }
     }
 
-    private Command Acts(ActingCommand acting)
-    {
-        var command = With(acting.Syntax, c => acting.Act(_reach(), c));
-        _acting.Add(command);
-        return command;
-    }
+    private Command OnCluster(Command syntax, Action<LiveCluster, CommandContext> act) => With(syntax, c => act(_reach(), c));
 
     private (Command Command, CommandContext Given) Parse(string line)
     {

@@ -2,6 +2,7 @@ using ActorLab.Applications;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserCluster;
 
@@ -16,8 +17,8 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     {
         var requests = cluster.Users.Requests;
         Akka = cluster.Look();
-        Faults = cluster.Faults;
-        Bands = BandsAfter(before?.Bands ?? [], cluster);
+        Faults = cluster.InForce;
+        Recorded = cluster.Record.All;
         Verdicts = cluster.Users.Verdicts(Time);
         if (cluster.Customers.Answers is { } answers)
         {
@@ -52,7 +53,10 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
 
     public FaultPlan Faults { get; }
 
-    public FaultBand[] Bands { get; }
+    /// <summary>All faults up to here.</summary>
+    public IReadOnlyList<DatedFault> Recorded { get; }
+
+    public FaultBand[] Bands => [.. FaultRecord.Bands(Recorded, Time - FaultBand.WindowMicros)];
 
     public LiveVerdict[] Verdicts { get; }
 
@@ -101,22 +105,6 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
 
         var ended = Path().SelectMany(moment => moment.Answered.Prepend(moment.Reply)).LastOrDefault(reply => reply?.Id == id);
         return ended is null ? Replies.Failed([], "You went back to before this command.") : Replies.Of(ended);
-    }
-
-    /// <summary>Ends the bands of faults that are over, and begins those of new ones.</summary>
-    private FaultBand[] BandsAfter(FaultBand[] earlier, LiveCluster cluster)
-    {
-        var present = cluster.Nodes.Where(node => node.IsDisturbed && !node.Process.IsDead)
-            .Select(node => node.IsStarved ? $"{node.Name} starved" : $"{node.Name} paused").ToList();
-        if (!Faults.Cuts.IsEmpty)
-        {
-            present.Add("partition");
-        }
-
-        present.AddRange(Faults.OfJournals.Select(FaultWords.Of));
-        var bands = earlier.Where(band => !(Time - band.To > FaultBand.WindowMicros))
-            .Select(band => band.To is null && !present.Remove(band.Text) ? band with { To = Time } : band).ToList();
-        return [.. bands, .. present.Select(text => new FaultBand(Time, null, text))];
     }
 
     private Cached<EventFrame>[] MarksAfter(Cached<EventFrame>[] earlier)

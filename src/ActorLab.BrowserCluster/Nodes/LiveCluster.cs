@@ -8,7 +8,7 @@ using ActorLab.Lab;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>The nodes of one run, with their faults, customers and judges. It only goes forward, and a new one ends it.</summary>
-internal sealed class LiveCluster
+internal sealed partial class LiveCluster
 {
     private static readonly TimeSpan StartsWithin = TimeSpan.FromMilliseconds(400);
 
@@ -37,7 +37,7 @@ internal sealed class LiveCluster
         SharedStatics.Reset(setup.Seed);
         AgentEvent.Sink = (kind, subject, text) =>
             _judges.Hear(NodeProcess.Current.Name, new AgentEvent(Reported.Now, kind, subject, text));
-        CurrentProcess.Killer = () => Kill(this[NodeProcess.Current.Name]);
+        CurrentProcess.Killer = () => End(this[NodeProcess.Current.Name], isOrderly: false);
         Users = new AppWatch(_judges, startsEmpty: true);
         Customers = new Customers(Loop, setup, Users, Application);
         _settings = settings;
@@ -58,15 +58,10 @@ internal sealed class LiveCluster
     /// <summary>For the nodes that start from now on.</summary>
     public BankTuning Tuning { get; set; }
 
-    /// <summary>How many rules for links have been added.</summary>
-    public int LastRule { get; set; }
-
     /// <summary>The commands that have not ended yet.</summary>
     public List<Playground.Reply> Waiting { get; } = [];
 
     public ClusterWatch Inspector { get; } = new() { ClockOffset = _ => 0 };
-
-    public FaultPlan Faults { get; private set; } = FaultPlan.None;
 
     /// <summary>The newest process of each node, which may have ended.</summary>
     public IReadOnlyList<RunningNode> Nodes => _nodes.Values;
@@ -80,30 +75,17 @@ internal sealed class LiveCluster
 
     /// <summary>The named node, or else the first that runs.</summary>
     /// <exception cref="CommandFailed">It cannot answer.</exception>
-    public RunningNode Asked(string? name) => Nodes.FirstOrDefault(node => node.Life == "running" && node.Name == (name ?? node.Name))
-        ?? throw new CommandFailed(name is null ? "No node is running." : $"{name} is {this[name].Life}, so it cannot answer.");
+    public RunningNode Asked(string? name) => Nodes.FirstOrDefault(node => node.Life == NodeState.Running && node.Name == (name ?? node.Name))
+        ?? throw new CommandFailed(name is null ? "No node is running." : $"{name} is {this[name].Life.ToWord()}, so it cannot answer.");
 
     public void Start(string name)
     {
         var node = new RunningNode(Loop, new NodeProcess(name, _listeners, _database), Application, _own?.Log);
         _nodes[name] = node;
-        Obey(Faults);
+        Distribute();
         Loop.After(Loop.DrawUpTo(StartsWithin), node.Process, () =>
-            node.Run(_settings.For(name, _firstNodes, Tuning), _judges, _setup).ContinueWith(_ => Kill(node), TaskScheduler.Default));
-    }
-
-    public void Kill(RunningNode node)
-    {
-        if (node.Process.IsDead)
-        {
-            return;
-        }
-
-        TakeSnapshot(node);
-        node.Process.IsDead = true;
-        Faults = Faults.WithoutCrashAtWrite(new NodeId(node.Name));
-        node.Process.Transport?.Close();
-        _judges.Ended(node.Name, Reported.Now);
+            node.Run(_settings.For(name, _firstNodes, Tuning), _judges, _setup)
+                .ContinueWith(_ => End(node, isOrderly: true), TaskScheduler.Default));
     }
 
     public void EraseJournal()
@@ -112,32 +94,18 @@ internal sealed class LiveCluster
         Users.ForgetWrites();
     }
 
-    public void Obey(FaultPlan faults)
-    {
-        Faults = faults;
-        foreach (var node in Nodes)
-        {
-            var own = AgentPlan.For(node.Name, _nodes.Keys, faults);
-            node.Process.Journal.Fault = own.Journal;
-            foreach (var link in node.Process.Links.All)
-            {
-                link.Obey(own);
-            }
-        }
-    }
-
     /// <summary>Reads the nodes, and tells the judges and the customers. A replay must look at the same times.</summary>
     public AkkaFrame Look()
     {
         var living = Nodes.Where(node => !node.Process.IsDead).ToList();
-        living.FindAll(node => node.Life == "running").ForEach(TakeSnapshot);
-        var frame = Inspector.Next(Reported.Now, [.. Nodes.Select(node => new NodeFrame(node.Name, node.Life))], _snapshots, Faults);
+        living.FindAll(node => node.Life == NodeState.Running).ForEach(TakeSnapshot);
+        var frame = Inspector.Next(Reported.Now, [.. Nodes.Select(node => new NodeFrame(node.Name, node.Life))], _snapshots, InForce);
         _snapshots.Clear();
 
-        var hasFaults = !Faults.Links.IsEmpty || !Faults.OfJournals.IsEmpty || living.Exists(node => node.IsDisturbed)
-            || Faults.Cuts.Any(cut => !this[cut.From.Name].Process.IsDead && !this[cut.To.Name].Process.IsDead);
+        var hasFaults = !InForce.Links.IsEmpty || !InForce.OfJournals.IsEmpty || living.Exists(node => node.IsDisturbed)
+            || InForce.Cuts.Any(cut => !this[cut.From.Name].Process.IsDead && !this[cut.To.Name].Process.IsDead);
         _judges.IsDisturbed |= hasFaults || living.Count < Nodes.Count;
-        Users.Look(frame.Now, [.. frame.Nodes.Where(node => node.Life != "down").Select(ViewOf)], hasFaults, living.Count < Nodes.Count);
+        Users.Look(frame.Now, [.. frame.Nodes.Where(node => node.Life != NodeState.Down).Select(ViewOf)], hasFaults, living.Count < Nodes.Count);
         Customers.Serving = living.FindAll(Serves);
         return frame with
         {
@@ -149,7 +117,7 @@ internal sealed class LiveCluster
 
     private static bool Serves(RunningNode node) => node is
     {
-        Life: "running", Branch: not null, Membership.SelfMember.Status: Akka.Cluster.MemberStatus.Up or Akka.Cluster.MemberStatus.WeaklyUp,
+        Life: NodeState.Running, Branch: not null, Membership.SelfMember.Status: Akka.Cluster.MemberStatus.Up or Akka.Cluster.MemberStatus.WeaklyUp,
     };
 
     private static SeenCluster ViewOf(AkkaNode node) => new(

@@ -1,6 +1,7 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Bank;
+using ActorLab.Core;
 using ActorLab.Lab;
 using Akka.Actor;
 using Akka.Configuration;
@@ -36,12 +37,11 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process, Applicati
 
     public bool IsDisturbed => process.Held is not null || _starvation is not null;
 
-    /// <summary>As in <see cref="Core.NodeFrame"/>.</summary>
-    public string Life => process switch
+    public NodeState Life => process switch
     {
-        { IsDead: true } => "down",
-        { Held: not null } when _starvation is null => "paused",
-        _ => View is null ? "starting" : "running",
+        { IsDead: true } => NodeState.Down,
+        { Held: not null } when _starvation is null => NodeState.Paused,
+        _ => View is null ? NodeState.Starting : NodeState.Running,
     };
 
     /// <summary>The node's program. Its process must call this, and end when the task does.</summary>

@@ -26,8 +26,8 @@ internal static class ClusterSpec
                 }
             }
 
-            steps.AddRange(PlayedStep.Between(moment.Time, moment.Before!.Faults, moment.Faults));
-            steps.AddRange(FaultsOfNodes(moment.Before, moment).Select(fault => new PlayedStep.Fault(moment.Time, fault)));
+            var faults = moment.Recorded.Skip(moment.Before!.Recorded.Count);
+            steps.AddRange(faults.Select(fault => new PlayedStep.Fault(fault.At, fault.Action)));
         }
 
         var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => verdict.Name);
@@ -59,21 +59,4 @@ internal static class ClusterSpec
             Steps = [.. unfit.Select(key => new PlayedStep.LeftOut(0, $"the setting {key}")), .. played.Steps],
         };
     }
-
-    /// <summary>Unless a command or its journal has killed it, a node that ends has left the cluster or was downed.</summary>
-    private static IEnumerable<FaultAction> FaultsOfNodes(ClusterMoment before, ClusterMoment after) =>
-        before.Akka.Nodes.Join(after.Akka.Nodes, node => node.Name, node => node.Name, FaultAction[] (was, now) =>
-        {
-            var node = new NodeId(now.Name);
-            var isKilled = after.Move != ClusterRun.TimePasses
-                || before.Faults.OfJournals.OfType<FaultAction.CrashAtWrite>().Any(armed => armed.Node == node);
-            return (was.Life, now.Life) switch
-            {
-                (not "down", "down") => [isKilled ? new FaultAction.Crash(node) : new FaultAction.Stop(node)],
-                ("down", not "down") => [new FaultAction.Restart(node)],
-                (not "starting", "starting") => [new FaultAction.Crash(node), new FaultAction.Restart(node)],
-                (not "paused", "paused") => [new FaultAction.Pause(node)],
-                _ => [],
-            };
-        }).SelectMany(faults => faults);
 }

@@ -55,6 +55,9 @@ public sealed record Command(string Name, string Description)
     /// <summary>Set on the host; never sent, so null in the definitions that a client fetched.</summary>
     [JsonIgnore]
     public CommandHandler? Handler { get; init; }
+
+    /// <summary>Whether it changes nothing, so that a run in the browser answers it without making it a step.</summary>
+    internal bool OnlyReads { get; init; }
 }
 
 /// <summary>The command was understood and could not be done: exit code 1.</summary>

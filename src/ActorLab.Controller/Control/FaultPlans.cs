@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -54,6 +55,7 @@ public sealed class FaultPlans : IDisposable
     private readonly NewestPlan<FaultPlan> _plan = new(FaultPlan.None, plan => plan.Version, (plan, version) => plan with { Version = version });
     private readonly List<FaultEdit> _edits = [];
     private readonly Action<FaultEdit>? _saved;
+    private readonly FaultRecord _record;
     private readonly FanOut<FaultPlan> _fan;
     private readonly CancellationTokenSource _ended = new();
     private Flapping? _flapping;
@@ -65,6 +67,7 @@ public sealed class FaultPlans : IDisposable
     public FaultPlans(Supervisor supervisor, Func<string, FaultPlan, CancellationToken, Task<long>> apply, Action<FaultEdit>? saved = null)
     {
         _saved = saved;
+        _record = supervisor.Record;
         _fan = new FanOut<FaultPlan>(supervisor, _plan, apply);
     }
 
@@ -86,11 +89,14 @@ public sealed class FaultPlans : IDisposable
     /// <summary>The cuts that come and go; null for none.</summary>
     public Flapping? Flapping => Volatile.Read(ref _flapping);
 
+    /// <inheritdoc cref="NetworkFaultCommands.Editing"/>
+    internal Lock Editing { get; } = new();
+
     /// <summary>Puts other cuts in force, which stay, and gives the plan to every node that runs.</summary>
     /// <returns>The new plan, and the nodes that run and did not confirm it.</returns>
     public Task<(FaultPlan Plan, IReadOnlyList<string> Missing)> Cut(
         string what, Func<FaultPlan, Set<Link>> edit, CancellationToken stopped) =>
-        Change(what, plan => plan with { Cuts = edit(plan) }, _ => null, stopped);
+        Apply(what, plan => [FaultAction.Cutting(edit(plan))], stopped);
 
     /// <summary>Lets cuts come and go, until others are put in force.</summary>
     /// <inheritdoc cref="Cut" path="/returns"/>
@@ -101,19 +107,26 @@ public sealed class FaultPlans : IDisposable
         var first = turns.Current;
         try
         {
-            return await Change(what, plan => plan with { Cuts = first }, _ => cuts, stopped).ConfigureAwait(false);
+            return await Change(what, Begin, stopped).ConfigureAwait(false);
         }
         finally
         {
             _ = Turn(cuts, turns, _ended.Token); // they are in force also where who asked gave up before every node had them
         }
+
+        FaultPlan Begin(FaultPlan plan)
+        {
+            _flapping = cuts;
+            _record.Add(Cluster.TraceRing.Now, new FaultAction.Flap(cuts.Links.Union(cuts.Still), cuts.Period));
+            return plan with { Cuts = first };
+        }
     }
 
-    /// <summary>Changes other parts of the plan than its cuts, and gives it to every node that runs.</summary>
+    /// <summary>Applies and records actions on links, journals and clocks, which are chosen from the plan in force.</summary>
     /// <inheritdoc cref="Cut" path="/returns"/>
-    public Task<(FaultPlan Plan, IReadOnlyList<string> Missing)> Change(
-        string what, Func<FaultPlan, FaultPlan> edit, CancellationToken stopped) =>
-        Change(what, edit, flapping => flapping, stopped);
+    internal Task<(FaultPlan Plan, IReadOnlyList<string> Missing)> Apply(
+        string what, Func<FaultPlan, FaultAction[]> choose, CancellationToken stopped) =>
+        Change(what, plan => choose(plan).Aggregate(plan, Apply), stopped);
 
     /// <summary>A name for a rule. Numbers go up, so that the counts of a rule are not taken for those of one that is gone.</summary>
     public string NextRule(FaultPlan plan)
@@ -134,14 +147,15 @@ public sealed class FaultPlans : IDisposable
         _ended.Dispose();
     }
 
-    private async Task<(FaultPlan Plan, IReadOnlyList<string> Missing)> Change(
-        string what, Func<FaultPlan, FaultPlan> edit, Func<Flapping?, Flapping?> flap, CancellationToken stopped)
+    /// <summary>Changes other parts of the plan than its cuts, and gives it to every node that runs. It records no fault.</summary>
+    /// <inheritdoc cref="Cut" path="/returns"/>
+    public async Task<(FaultPlan Plan, IReadOnlyList<string> Missing)> Change(
+        string what, Func<FaultPlan, FaultPlan> edit, CancellationToken stopped)
     {
         FaultEdit made;
         lock (_plan.Gate)
         {
             _plan.Current = edit(Current) with { Version = Current.Version + 1 };
-            _flapping = flap(_flapping);
             made = new FaultEdit(DateTimeOffset.Now, what, Current) { Flapping = _flapping };
             _edits.Add(made);
             if (_edits.Count > KeptEdits)
@@ -153,6 +167,21 @@ public sealed class FaultPlans : IDisposable
         _saved?.Invoke(made);
         await _fan.Fan(stopped).ConfigureAwait(false);
         return (made.Plan, [.. _fan.Lagging.Select(node => node.Name)]);
+    }
+
+    private FaultPlan Apply(FaultPlan plan, FaultAction action)
+    {
+        var now = Cluster.TraceRing.Now;
+        var after = action is FaultAction.Clock(var node, var offset, var drift)
+            ? plan with { Clocks = plan.Clocks.With(new(node, (long)offset.TotalMicroseconds, (long)drift.TotalMicroseconds, now)) }
+            : plan.After(action) ?? throw IFaultHost.Lacks("A lab", action);
+        if (action is FaultAction.Cut or FaultAction.Heal)
+        {
+            _flapping = null;
+        }
+
+        _record.Add(now, action);
+        return after;
     }
 
     /// <summary>Heals and cuts by turns, as long as these are the cuts in force.</summary>

@@ -1,9 +1,11 @@
+using System.Collections.Concurrent;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-/// <summary>Nodes that a fault plan can be played on.</summary>
+/// <summary>Nodes that a fault plan can be played on. Unlike a command, a plan skips what does not apply, and is taken back.</summary>
 internal interface IFaultTarget
 {
     /// <summary>Starts, kills or pauses a node, cuts links, and so on.</summary>
@@ -18,13 +20,13 @@ internal interface IFaultTarget
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFaultTarget
 {
-    private readonly HashSet<string> _paused = new(StringComparer.Ordinal);
+    private readonly ProcessFaults _host = new(supervisor, faults);
+
+    /// <summary>Its keys are the actions that would end the plan's cuts, rates, wrong clocks and pauses.</summary>
+    private readonly ConcurrentDictionary<FaultAction, bool> _repairs = [];
     private readonly HashSet<string> _down = new(StringComparer.Ordinal);
     private Set<string> _listed = [];
     private Set<string> _others = [];
-    private Set<NodeId> _skewed = [];
-    private bool _hasCuts;
-    private bool _hasRates;
     private bool _hasJournals;
 
     /// <summary>The rules that a plan put in force.</summary>
@@ -54,59 +56,35 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
     /// <exception cref="CommandFailed">A node does not obey.</exception>
     public Task Strike(FaultAction action, CancellationToken stopped) => action switch
     {
-        FaultAction.Crash crash => Kill([crash.Node.Name]),
-        FaultAction.PowerCut => Kill(supervisor.Names),
-        FaultAction.Stop stop => Stop(stop.Node.Name),
-        FaultAction.Restart restart => Task.WhenAll(Disarm(faults, restart.Node, stopped), Start([restart.Node.Name])),
-        FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Plugin => StrikeJournal(action, stopped),
-        FaultAction.RestartAll => Start(supervisor.Names),
-        FaultAction.Pause pause => Pause(pause.Node.Name),
-        FaultAction.Resume resume => Resume(resume.Node.Name),
-        FaultAction.Cut cut => Cut(action, cut.Links, stopped),
-        FaultAction.Heal => Cut(action, [], stopped),
-        FaultAction.Clock clock => Skew(clock, stopped),
-        FaultAction.Flap flap => Flap(flap, stopped),
-        FaultAction.Messages messages => Rates(messages.Rules, stopped),
+        FaultAction.PowerCut => Task.WhenAll(_host.Ids.Select(node => Strike(new FaultAction.Crash(node), stopped))),
+        FaultAction.RestartAll => Task.WhenAll(supervisor.Names.Select(node => Inject(new FaultAction.Restart(new(node)), stopped))),
+        FaultAction.Restart restart => Task.WhenAll(Disarm(faults, restart.Node, stopped), Inject(action, stopped)),
+        FaultAction.Cut cut => Inject(FaultAction.Cutting(cut.Links), stopped),
         FaultAction.SetLinks links => Obey(action, links.Rules, stopped),
         _ when FaultsInForce.RuleOf(action) is var (id, rule) => Other(action, id, rule, stopped),
-        _ => throw new CommandFailed($"A lab cannot strike \"{FaultWords.Of(action)}\"."),
+        _ => Inject(action, stopped),
     };
 
     /// <summary>Takes cuts, rates, rules and wrong clocks of a plan out of force, and lets nodes go on that it paused.</summary>
     /// <returns>The nodes that are down by its doing.</returns>
     public async Task<IReadOnlyList<string>> TakeBack(CancellationToken stopped)
     {
-        if (_hasCuts)
-        {
-            await faults.Cut("fault plan: heal", _ => [], stopped).ConfigureAwait(false);
-        }
-
         var rules = Rules;
-        if (!rules.IsEmpty || _hasRates)
+        if (!rules.IsEmpty)
         {
-            await faults.Change("fault plan: ends", plan => plan with { Messages = [], Links = Without(plan, rules) }, stopped).ConfigureAwait(false);
+            await SetRules("ends", plan => Without(plan, rules), stopped).ConfigureAwait(false);
         }
 
-        if (_hasJournals)
+        var journals = _hasJournals ? faults.Current.JournalRepairs() : [];
+        foreach (var repair in journals.Concat(_repairs.Keys).OrderBy(repair => repair is FaultAction.Resume).ToList())
         {
-            _hasJournals = false;
-            await faults.Change("fault plan: journals heal", plan => plan with { OfJournals = [] }, stopped).ConfigureAwait(false);
-        }
-
-        foreach (var node in _skewed)
-        {
-            await Skew(new FaultAction.Clock(node, TimeSpan.Zero, TimeSpan.Zero), stopped).ConfigureAwait(false);
-        }
-
-        foreach (var node in _paused.Where(node => supervisor[node].Life == NodeLife.Paused).ToList())
-        {
-            await supervisor.Resume(node).ConfigureAwait(false);
+            await Inject(repair, stopped).ConfigureAwait(false);
         }
 
         var down = _down.Where(IsDown).Order(StringComparer.Ordinal).ToList();
-        _paused.Clear();
+        _repairs.Clear();
         _down.Clear();
-        (_listed, _others, _skewed, _hasCuts, _hasRates) = ([], [], [], false, false);
+        (_listed, _others, _hasJournals) = ([], [], false);
         return down;
     }
 
@@ -125,81 +103,75 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
     /// <inheritdoc cref="FaultsInForce.WithoutCrashAtWrite"/>
     internal static Task Disarm(FaultPlans faults, NodeId node, CancellationToken stopped) =>
         faults.Current.OfJournals.OfType<FaultAction.CrashAtWrite>().Any(crash => crash.Node == node)
-            ? faults.Change($"no crash of {node} at a write", plan => plan.WithoutCrashAtWrite(node), stopped)
+            ? faults.Apply($"no crash of {node} at a write", _ => [new FaultAction.Disarm(node)], stopped)
             : Task.CompletedTask;
 
-    private Task StrikeJournal(FaultAction fault, CancellationToken stopped)
+    private static FaultAction? RepairOf(FaultAction action) => action switch
     {
-        _hasJournals = true;
-        return faults.Change($"fault plan: {FaultWords.Of(fault)}", plan => plan.WithJournalFault(fault), stopped);
-    }
+        FaultAction.Cut or FaultAction.Flap => new FaultAction.Heal(),
+        FaultAction.Messages => new FaultAction.Messages([]),
+        FaultAction.Clock clock => new FaultAction.Clock(clock.Node, TimeSpan.Zero, TimeSpan.Zero),
+        FaultAction.Pause pause => new FaultAction.Resume(pause.Node),
+        _ => null,
+    };
 
     private bool IsDown(string node) => supervisor[node].Life is NodeLife.Stopped or NodeLife.Failed;
 
-    private Task Kill(IEnumerable<string> nodes) => Task.WhenAll(nodes.Where(node => !IsDown(node)).Select(node =>
+    /// <summary>As in the simulator, a node that is in no state for a fault is left alone.</summary>
+    private bool Applies(FaultAction action) => action switch
     {
-        lock (_down)
+        FaultAction.Crash crash => !IsDown(crash.Node.Name),
+        FaultAction.Restart restart => IsDown(restart.Node.Name),
+        FaultAction.Stop or FaultAction.Pause => supervisor[((IOfNode)action).Node.Name].Life == NodeLife.Running,
+        FaultAction.Resume resume => supervisor[resume.Node.Name].Life == NodeLife.Paused,
+        _ => true,
+    };
+
+    private Task Inject(FaultAction action, CancellationToken stopped)
+    {
+        if (!Applies(action))
         {
-            _down.Add(node);
+            return Task.CompletedTask;
         }
 
-        return supervisor.Kill(node);
-    }));
-
-    private Task Stop(string node) => supervisor[node].Life == NodeLife.Running ? supervisor.Stop(node) : Task.CompletedTask;
-
-    private Task Start(IEnumerable<string> nodes) => Task.WhenAll(nodes.Where(IsDown).Select(node => supervisor.Start(node)));
-
-    private Task Pause(string node)
-    {
-        if (supervisor[node].Life != NodeLife.Running)
+        if (RepairOf(action) is { } repair)
         {
-            return Task.CompletedTask; // as in the simulator: it has no turn to take
+            _repairs[repair] = true;
         }
 
-        _paused.Add(node);
-        return supervisor.Pause(node);
+        _repairs.TryRemove(action, out _);
+        lock (faults.Editing)
+        {
+            _hasJournals |= action is FaultAction.Journal or FaultAction.CrashAtWrite or FaultAction.Plugin;
+            if (action is FaultAction.Crash crash)
+            {
+                _down.Add(crash.Node.Name);
+            }
+
+            return _host.Inject(new(action) { What = $"fault plan: {FaultWords.Of(action)}" }, stopped);
+        }
     }
 
-    private Task Resume(string node) => supervisor[node].Life == NodeLife.Paused ? supervisor.Resume(node) : Task.CompletedTask;
-
-    private Task Cut(FaultAction action, Set<Link> links, CancellationToken stopped)
+    /// <summary>The rules of a plan are in force beside those that were typed.</summary>
+    private Task SetRules(string what, Func<FaultPlan, Seq<LinkRule>> rulesAfter, CancellationToken stopped)
     {
-        _hasCuts = !links.IsEmpty;
-        return faults.Cut($"fault plan: {FaultWords.Of(action)}", _ => links, stopped);
-    }
-
-    private Task Flap(FaultAction.Flap flap, CancellationToken stopped)
-    {
-        _hasCuts = true;
-        return faults.Flap($"fault plan: {FaultWords.Of(flap)}", new Flapping(flap.Links, [], flap.Period), stopped);
-    }
-
-    private Task Skew(FaultAction.Clock clock, CancellationToken stopped)
-    {
-        _skewed = _skewed.Add(clock.Node);
-        var skew = new ClockSkew(clock.Node, (long)clock.Offset.TotalMicroseconds, (long)clock.DriftPerSecond.TotalMicroseconds, Cluster.TraceRing.Now);
-        return faults.Change($"fault plan: {FaultWords.Of(clock)}", plan => plan with { Clocks = plan.Clocks.With(skew) }, stopped);
-    }
-
-    private Task Rates(Seq<LinkFaults> rates, CancellationToken stopped)
-    {
-        _hasRates = !rates.IsEmpty;
-        return faults.Change("fault plan: rates for messages", plan => plan with { Messages = rates }, stopped);
+        lock (faults.Editing)
+        {
+            return _host.Inject(new(new FaultAction.SetLinks(rulesAfter(faults.Current))) { What = $"fault plan: {what}" }, stopped);
+        }
     }
 
     private Task Obey(FaultAction action, Seq<LinkRule> rules, CancellationToken stopped)
     {
         var before = _listed;
         _listed = rules.Select(rule => rule.Id).ToSet();
-        return faults.Change(
-            $"fault plan: {FaultWords.Of(action)}", plan => plan with { Links = [.. Without(plan, before.Union(_listed)), .. rules] }, stopped);
+        return SetRules(FaultWords.Of(action), plan => [.. Without(plan, before.Union(_listed)), .. rules], stopped);
     }
 
     private Task Other(FaultAction action, string id, LinkRule? rule, CancellationToken stopped)
     {
         _others = rule is null ? _others.Remove(id) : _others.Add(id);
-        return faults.Change($"fault plan: {FaultWords.Of(action)}", plan => plan.WithRule(id, rule), stopped);
+        return SetRules(FaultWords.Of(action), plan => plan.WithRule(id, rule).Links, stopped);
     }
 
     private static Seq<LinkRule> Without(FaultPlan plan, Set<string> ids) =>

@@ -140,7 +140,7 @@ internal sealed class NodeSurvey(Supervisor supervisor, NodeClient nodes, Scenar
 
     public static Cell LifeOf(NodeInfo node) => node.Life switch
     {
-        NodeLife.Running when node.StarvedSince is not null => Cell.Warn("starved"),
+        NodeLife.Running when node.IsStarved => Cell.Warn("starved"),
         NodeLife.Running => Cell.Good("running"),
         NodeLife.Paused => Cell.Warn("paused"),
         NodeLife.Stopped => Cell.Dim("down"),

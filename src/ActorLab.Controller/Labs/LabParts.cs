@@ -66,7 +66,6 @@ internal sealed class LabParts : IAsyncDisposable
         Machines = new LabMachines(folder, Options, Setup, Supervisor, Board, Faults, token.Text);
         Supervisor.Elsewhere = Machines.Start;
         Nodes.ClockOffset = node => Machines.Of(node)?.Clock?.Offset ?? TimeSpan.Zero;
-        Diary = new FaultDiary(Supervisor, Faults);
         Time = new LabTime(Board, Supervisor, Faults, Nodes.MoveTime, log);
         Nodes.WasTimeHeld = Time.WasHeldWithin;
         Logs = new CentralLog(folder, Supervisor, Nodes, log);
@@ -75,6 +74,9 @@ internal sealed class LabParts : IAsyncDisposable
         {
             programs.Join(folder, Supervisor, options.Postgres);
             Supervisor.Hears = programs.Hear;
+
+            // Akka.Hosting ends a node that has left or was downed with -1, of which Unix keeps the lowest byte.
+            Supervisor.OrderlyExits = [0, OperatingSystem.IsWindows() ? -1 : 255];
             Supervisor.Ended += (node, _) => FaultStriker.Disarm(Faults, new NodeId(node), CancellationToken.None);
         }
 
@@ -112,8 +114,6 @@ internal sealed class LabParts : IAsyncDisposable
     public FaultStriker Striker { get; }
 
     public FaultPlayer Player { get; }
-
-    public FaultDiary Diary { get; }
 
     public NodeSurvey Survey { get; }
 

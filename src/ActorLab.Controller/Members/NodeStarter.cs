@@ -12,7 +12,11 @@ internal sealed class NodeStarter(
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Done when the node has its fault plan and its roles run.</summary>
-    public async Task Start(CommandContext c, string node, Func<string, Task> start)
+    public async Task Start(CommandContext c, string node, Func<string, Task> start) =>
+        c.Line(Cell.Strong(node), await Start(c.Progress, node, start).ConfigureAwait(false));
+
+    /// <inheritdoc cref="Controller.AwaitedStart"/>
+    public async Task<string> Start(Action<string> progress, string node, Func<string, Task> start)
     {
         if (shape.Store == "memory" && supervisor[node].Starts > 0)
         {
@@ -23,7 +27,7 @@ internal sealed class NodeStarter(
 
         await disks.ReleaseIfRemoved(node).ConfigureAwait(false);
         await start(node).ConfigureAwait(false);
-        c.Progress($"{node} starts");
+        progress($"{node} starts");
         var deadline = DateTimeOffset.Now + StartLimit;
         NodeStatus? status = null;
         while (DateTimeOffset.Now < deadline)
@@ -45,8 +49,7 @@ internal sealed class NodeStarter(
 
                 if (status.Roles.All(role => role.Running))
                 {
-                    c.Line(Cell.Strong(node), $" runs as process {status.Pid}, incarnation {status.Incarnation}");
-                    return;
+                    return $" runs as process {status.Pid}, incarnation {status.Incarnation}";
                 }
             }
             catch (NodeSilent)

@@ -35,8 +35,8 @@ public sealed record NodeInfo(string Name, NodeLife Life, int? Pid, DateTimeOffs
     /// <summary>Of its last process; null while that lives, and before the first.</summary>
     public int? ExitCode { get; init; }
 
-    /// <summary>Since when its process gets only a share of the time, in microseconds; null if it is not starved.</summary>
-    internal long? StarvedSince { get; init; }
+    /// <summary>Whether its process gets only a share of the time.</summary>
+    internal bool IsStarved { get; init; }
 
     /// <summary>Who ended its last process and why; null unless that was the Akka cluster or the lab itself.</summary>
     internal NodeEnding? EndedBecause { get; init; }

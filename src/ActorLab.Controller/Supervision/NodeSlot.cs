@@ -18,8 +18,8 @@ internal sealed class NodeSlot(string name)
     {
         null => new NodeInfo(name, NodeLife.Stopped, null, null, 0, null),
         { Alive: true, Reachable: false } => new NodeInfo(name, NodeLife.Unreachable, null, null, _starts, null),
-        { Alive: true } p when Starvation is { } starvation =>
-            new NodeInfo(name, NodeLife.Running, p.Pid, p.Started, _starts, null) { StarvedSince = starvation.Since },
+        { Alive: true } p when Starvation is not null =>
+            new NodeInfo(name, NodeLife.Running, p.Pid, p.Started, _starts, null) { IsStarved = true },
         { Alive: true } p => new NodeInfo(name, p.Paused ? NodeLife.Paused : NodeLife.Running, p.Pid, p.Started, _starts, null),
         { } p => Ended(p),
     };

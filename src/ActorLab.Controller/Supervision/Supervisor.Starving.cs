@@ -19,7 +19,8 @@ public sealed partial class Supervisor
             throw new CommandFailed($"{node} is paused: node resume {node} resumes it.");
         }
 
-        slot.Starvation = new Starvation(TraceRing.Now);
+        slot.Starvation = new Starvation();
+        Record.Add(TraceRing.Now, new FaultAction.Starve(new(node), share));
         _ = KeepStarving(slot, slot.Starvation, share);
     });
 
@@ -55,7 +56,7 @@ public sealed partial class Supervisor
         if (length > NotedStand)
         {
             starvation.IsNotedAsPaused = true;
-            Lives.Add(slot.Name, TraceKind.Pause);
+            NotePause(slot.Name);
         }
     }
 
@@ -69,7 +70,7 @@ public sealed partial class Supervisor
         if (starvation.IsNotedAsPaused)
         {
             starvation.IsNotedAsPaused = false;
-            Lives.Add(slot.Name, TraceKind.Resume);
+            NoteResume(slot.Name);
         }
     }
 
@@ -83,14 +84,13 @@ public sealed partial class Supervisor
 
         await RunOn(slot, starvation).ConfigureAwait(false);
         slot.Starvation = null;
+        Record.Add(TraceRing.Now, new FaultAction.Starve(new(slot.Name), Share: 1));
         return true;
     }
 }
 
 /// <summary>One <c>node starve</c> of one process.</summary>
-internal sealed class Starvation(long since)
+internal sealed class Starvation
 {
-    public long Since => since;
-
     public bool IsNotedAsPaused { get; set; }
 }

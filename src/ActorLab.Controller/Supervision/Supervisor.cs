@@ -3,6 +3,7 @@ using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -52,6 +53,12 @@ public sealed partial class Supervisor : IAsyncDisposable
 
     /// <summary>What happened to the processes, of which their own traces know nothing.</summary>
     public NodeLives Lives { get; } = new();
+
+    /// <summary>The lab's faults so far. The supervisor adds those of processes, whoever has caused them.</summary>
+    internal FaultRecord Record { get; } = new();
+
+    /// <summary>The exit codes of a node that has shut down. Any other exit is recorded as a crash.</summary>
+    internal int[] OrderlyExits { get; set; } = [];
 
     /// <summary>Whether a node that ended by itself is started again.</summary>
     public bool RestartFailed { get; set; }
@@ -138,7 +145,7 @@ public sealed partial class Supervisor : IAsyncDisposable
         }
 
         await process.Pause().ConfigureAwait(false);
-        Lives.Add(node, TraceKind.Pause);
+        NotePause(node);
     });
 
     public Task Resume(string node) => Locked(node, async slot =>
@@ -155,7 +162,7 @@ public sealed partial class Supervisor : IAsyncDisposable
         }
 
         await process.Resume().ConfigureAwait(false);
-        Lives.Add(node, TraceKind.Resume);
+        NoteResume(node);
     });
 
     /// <summary>Stops the node if it runs, and starts it.</summary>
@@ -211,6 +218,7 @@ public sealed partial class Supervisor : IAsyncDisposable
             var at = TraceRing.Now;
             var process = await (Elsewhere?.Invoke(slot.Name, Nodes, (code, end) => HasEnded(slot.Name, code, end)) ?? StartHere(slot.Name)).ConfigureAwait(false);
             Lives.Starts(slot.Name, at);
+            Record.Add(at, new FaultAction.Restart(new(slot.Name)));
             slot.Started(process);
             _ = Watch(slot, process);
         }
@@ -233,7 +241,20 @@ public sealed partial class Supervisor : IAsyncDisposable
     {
         var how = NodeProcess.EndOf(code);
         Lives.Add(node, code == 0 ? TraceKind.Stop : TraceKind.Crash, code == 0 ? "" : how, at);
+        Record.Add(at, OrderlyExits.Contains(code) ? new FaultAction.Stop(new(node)) : new FaultAction.Crash(new(node)));
         Ended?.Invoke(node, how);
+    }
+
+    private void NotePause(string node)
+    {
+        Lives.Add(node, TraceKind.Pause);
+        Record.Add(TraceRing.Now, new FaultAction.Pause(new(node)));
+    }
+
+    private void NoteResume(string node)
+    {
+        Lives.Add(node, TraceKind.Resume);
+        Record.Add(TraceRing.Now, new FaultAction.Resume(new(node)));
     }
 
     private StreamWriter OpenOutput(string node)

@@ -5,7 +5,7 @@ namespace ActorLab.Lab;
 
 /// <summary>Keeps a <see cref="RunWatch"/> for each scenario. One that stops and starts on the same disks keeps its watch.</summary>
 internal sealed class LiveJudge(
-    ScenarioBoard board, DataFolder folder, LabMachines machines, FaultDiary diary, Func<ScenarioPlan, WatchedRun> describe,
+    ScenarioBoard board, DataFolder folder, LabMachines machines, Supervisor supervisor, Func<ScenarioPlan, WatchedRun> describe,
     CancellationToken ended) : IDisposable
 {
     /// <summary>Without a page the feeds are still read this often, so that a page that opens late finds no gap.</summary>
@@ -89,6 +89,6 @@ internal sealed class LiveJudge(
             FeedFiles.Delete(folder.Feeds, plan with { Run = run });
         }
 
-        return _watches[plan.Name] = new RunWatch(describe(plan), new TurnSource(folder.Feeds, machines, diary));
+        return _watches[plan.Name] = new RunWatch(describe(plan), new TurnSource(folder.Feeds, machines, supervisor));
     }
 }

@@ -45,7 +45,7 @@ internal sealed class RunWatch : IDisposable
         _run = new FollowedRun(Scenario, watched.Form.Live)
         {
             MeasureHistories = () => _histories.Sum(history => history.MeasureBytes()),
-            FaultsUntil = at => source.Diary?.Between(FirstTurnAt ?? at, at, _clockBound) ?? new FaultsSoFar(),
+            FaultsUntil = at => source.Supervisor?.Record.Between(FirstTurnAt ?? at, at, _clockBound) ?? new FaultsSoFar(),
         };
         _run.Ran += NoteTimes;
         _run.Ran += Recent.Add;

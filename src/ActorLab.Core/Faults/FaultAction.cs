@@ -208,6 +208,20 @@ public abstract partial record FaultAction
     /// <param name="IsOver">Whether it ends the fault with the same trouble.</param>
     [MemoryPackable]
     internal sealed partial record RedisFault(RedisTrouble Trouble, TimeSpan Delay = default, bool IsOver = false) : FaultAction;
+
+    // Only commands ask for the following. No file holds them, so they have no tag above.
+
+    /// <summary>Ends a node if it runs, and starts it.</summary>
+    internal sealed record Reboot(NodeId Node) : FaultAction, IOfNode;
+
+    /// <summary>Lets a node run for only a share of the time. A share of 1 records the end of that.</summary>
+    internal sealed record Starve(NodeId Node, double Share) : FaultAction, IOfNode;
+
+    /// <summary>Takes back a <see cref="CrashAtWrite"/> that has not happened.</summary>
+    internal sealed record Disarm(NodeId Node) : FaultAction, IOfNode;
+
+    /// <summary>The action after which exactly these links are cut.</summary>
+    internal static FaultAction Cutting(Set<Link> links) => links.IsEmpty ? new Heal() : new Cut(links);
 }
 
 /// <summary>A <see cref="FaultAction"/> that strikes one node.</summary>

@@ -53,8 +53,24 @@ internal sealed record Frame(long Now, NodeFrame[] Nodes, string[] Cuts, RuleFra
     public ReplyFrame? Reply { get; init; }
 }
 
-/// <summary>A process: <c>running</c>, <c>starting</c>, <c>silent</c>, <c>paused</c> or <c>down</c>.</summary>
-internal sealed record NodeFrame(string Name, string Life, int? Pid = null, string? Machine = null);
+/// <summary>What a node is doing, on any host.</summary>
+internal enum NodeState
+{
+    Starting,
+    Running,
+
+    /// <summary>It should be running, and does not answer.</summary>
+    Silent,
+    Paused,
+    Down,
+}
+
+internal static class NodeStates
+{
+    public static string ToWord(this NodeState state) => FrameJson.NameOf($"{state}");
+}
+
+internal sealed record NodeFrame(string Name, NodeState Life, int? Pid = null, string? Machine = null);
 
 internal sealed record RuleFrame(string Id, string Text);
 

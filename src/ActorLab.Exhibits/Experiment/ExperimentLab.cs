@@ -81,14 +81,16 @@ internal sealed class ExperimentLab : IAsyncDisposable
     {
         var minority = sides.Minority.Select(node => new NodeId(node)).ToSet();
         var cuts = Partition.Split(Survey.Ids, [minority, Survey.Ids.Except(minority)]);
-        return Apply($"split {sides}", plan => plan with { Cuts = cuts }, stopped);
+        return Apply($"split {sides}", new FaultAction.Cut(cuts), stopped);
     }
 
-    public Task Heal(CancellationToken stopped) => Apply("heal", plan => plan with { Cuts = [] }, stopped);
+    public Task Heal(CancellationToken stopped) => Apply("heal", new FaultAction.Heal(), stopped);
 
     /// <summary>Each message of a role to another node takes this much longer.</summary>
     public Task Delay(int millis, CancellationToken stopped) => Apply(
-        "link delays", plan => plan with { Links = [new LinkRule.Delay { Id = Faults.NextRule(plan), By = TimeSpan.FromMilliseconds(millis) }] }, stopped);
+        "link delays",
+        new FaultAction.SetLinks([new LinkRule.Delay { Id = Faults.NextRule(Faults.Current), By = TimeSpan.FromMilliseconds(millis) }]),
+        stopped);
 
     /// <summary>Waits until every store works through every node. This also opens Raft's sessions and has the code compiled.</summary>
     public Task WarmUp(IEnumerable<StoreClient> stores, CancellationToken stopped) => Task.WhenAll(stores.SelectMany(store => Nodes.Select(async node =>
@@ -105,9 +107,9 @@ internal sealed class ExperimentLab : IAsyncDisposable
         await Task.Run(System.Console.ReadLine, stopped).WaitAsync(stopped).ConfigureAwait(false);
     }
 
-    private async Task Apply(string what, Func<FaultPlan, FaultPlan> edit, CancellationToken stopped)
+    private async Task Apply(string what, FaultAction fault, CancellationToken stopped)
     {
-        for (var tries = 1; (await Faults.Change(what, edit, stopped).ConfigureAwait(false)).Missing is [var node, ..]; tries++)
+        for (var tries = 1; (await Faults.Apply(what, _ => [fault], stopped).ConfigureAwait(false)).Missing is [var node, ..]; tries++)
         {
             if (tries == MaxTries)
             {

@@ -16,7 +16,7 @@ internal sealed class BankPalette(IBankHost host)
     private static readonly Parameter Time = Parameter.Duration("time", "how long").Between(TimeSpan.FromMilliseconds(100), MaxWait);
 
     /// <summary>The only command that does not touch the nodes.</summary>
-    public static Command Defaults { get; } = AtOnce(ShowDefaults, FaultSyntax.Of(
+    public static Command Defaults { get; } = AtOnce(ShowDefaults, FaultSyntax.Reading(
         "bank defaults akka.cluster gossip-interval,roles", "Looks keys up in Akka's own default settings.",
         Parameter.Text("section", "such as akka.cluster", 200), Parameter.Text("keys", "within it, with commas between them", 1_000)));
 

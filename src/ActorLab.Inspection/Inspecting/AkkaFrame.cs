@@ -1,4 +1,5 @@
 using ActorLab.Agent;
+using ActorLab.Core;
 
 namespace ActorLab.Applications;
 
@@ -35,10 +36,10 @@ internal sealed record AkkaFrame(
 internal sealed record HeldValue(string? Node, string Part, string Name, string Text, string? Detail = null);
 
 /// <param name="Name">Of the process.</param>
-/// <param name="Life">As in <see cref="Core.NodeFrame"/>.</param>
+/// <param name="Life">What it is doing.</param>
 /// <param name="IsStale">Whether it is paused or does not answer, so that its snapshot shows the past.</param>
 /// <param name="View">Null while the process is down, and before its first answer.</param>
-internal sealed record AkkaNode(string Name, string Life, bool IsStale, NodeSnapshot? View);
+internal sealed record AkkaNode(string Name, NodeState Life, bool IsStale, NodeSnapshot? View);
 
 internal enum SingletonPhase
 {

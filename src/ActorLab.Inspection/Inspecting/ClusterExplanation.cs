@@ -50,7 +50,7 @@ internal static class ClusterExplanation
 
     private static IEnumerable<string> Impairments(AkkaNode[] nodes, FaultPlan faults)
     {
-        var living = nodes.Where(node => node.Life != "down").Select(node => node.Name).ToList();
+        var living = nodes.Where(node => node.Life != NodeState.Down).Select(node => node.Name).ToList();
         var journals = faults.OfJournals.OfType<FaultAction.Journal>().Where(journal => living.Contains(journal.Node.Name));
         foreach (var same in journals.GroupBy(journal => (journal.Fails, journal.Delay), journal => journal.Node.Name))
         {
@@ -114,7 +114,7 @@ internal static class ClusterExplanation
     {
         if (sides.Count == 0)
         {
-            var isOver = Array.TrueForAll(nodes, node => node.Life == "down" || node.View?.HasEnded == true);
+            var isOver = Array.TrueForAll(nodes, node => node.Life == NodeState.Down || node.View?.HasEnded == true);
             return new AkkaSentence(
                 AkkaTopic.Membership, [], isOver ? "There is no cluster: all nodes have ended." : "No member of a cluster answers.");
         }

@@ -91,12 +91,12 @@ internal sealed class ClusterWatch
     private AkkaNode NodeOf(long now, NodeFrame process)
     {
         var node = _nodes.GetValueOrDefault(process.Name);
-        if (process.Life == "down" || (process.Life == "starting" && node?.View?.At <= _last?.Now))
+        if (process.Life == NodeState.Down || (process.Life == NodeState.Starting && node?.View?.At <= _last?.Now))
         {
             node?.View = null;
         }
 
-        var isStale = process.Life is "paused" or "silent" || now - node?.View?.At > StaleAfterMicros;
+        var isStale = process.Life is NodeState.Paused or NodeState.Silent || now - node?.View?.At > StaleAfterMicros;
         return new AkkaNode(process.Name, process.Life, isStale, node?.View);
     }
 

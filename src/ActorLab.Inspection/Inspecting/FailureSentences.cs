@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorLab.Agent;
+using ActorLab.Core;
 using static ActorLab.Applications.Phrases;
 
 namespace ActorLab.Applications;
@@ -84,8 +85,8 @@ internal static class FailureSentences
 
         return process switch
         {
-            { Life: "down" } => $"{member.Node} has ended, but still counts as reachable until its heartbeats are missed.",
-            { Life: "paused" } => $"{member.Node} is paused, but still counts as reachable until its heartbeats are missed.",
+            { Life: NodeState.Down } => $"{member.Node} has ended, but still counts as reachable until its heartbeats are missed.",
+            { Life: NodeState.Paused } => $"{member.Node} is paused, but still counts as reachable until its heartbeats are missed.",
             _ => null,
         };
     }

@@ -1,4 +1,5 @@
 using ActorLab.Agent;
+using ActorLab.Core;
 using static ActorLab.Applications.Phrases;
 
 namespace ActorLab.Applications;
@@ -43,14 +44,14 @@ internal static class MembershipSentences
         var name = process.Name;
         if (process.IsStale)
         {
-            var state = process.Life == "paused" ? "is paused" : "does not answer the lab";
+            var state = process.Life == NodeState.Paused ? "is paused" : "does not answer the lab";
             return new AkkaSentence(AkkaTopic.Outside, [name], $"{name} {state}, so its own view is unknown.");
         }
 
         return process.View switch
         {
-            null when process.Life == "starting" => new(AkkaTopic.Membership, [name], $"{name} is starting."),
-            null when process.Life == "running" => new(AkkaTopic.Membership, [name], $"The first report of {name} has not arrived yet."),
+            null when process.Life == NodeState.Starting => new(AkkaTopic.Membership, [name], $"{name} is starting."),
+            null when process.Life == NodeState.Running => new(AkkaTopic.Membership, [name], $"The first report of {name} has not arrived yet."),
             { HasEnded: true } => new(AkkaTopic.Outside, [name], $"{name} has shut down its part of the cluster. It must restart to join."),
             { Gossip.Members: [] } node => OfOldIncarnation(node, sides) ?? new(AkkaTopic.Membership, [name], WhyNotJoined(node, sides)),
             _ => null,

@@ -1,4 +1,5 @@
 using ActorLab.Agent;
+using ActorLab.Core;
 
 namespace ActorLab.Applications;
 
@@ -42,7 +43,7 @@ internal sealed class SingletonTracker
         }
 
         _singletons.RemoveAll(singleton => singleton.Managers.Count == 0 && singleton.Buffered is null);
-        var isAnyUnread = Array.Exists(nodes, node => node is { View: null, Life: not ("down" or "starting") });
+        var isAnyUnread = Array.Exists(nodes, node => node is { View: null, Life: not (NodeState.Down or NodeState.Starting) });
         return _singletons.ConvertAll(singleton => singleton.Conclude(now, isAnyUnread));
     }
 
@@ -101,7 +102,7 @@ internal sealed class SingletonTracker
             var homes = Managers.FindAll(manager => manager.View.Runs);
             var running = homes.FindAll(manager => !manager.Node.IsStale);
             var next = Managers.Find(manager => !manager.Node.IsStale && manager.View.State is "BecomingOldest" or "AcquiringLease");
-            if (running.Count > 0 || homes.Exists(manager => manager.Node.Life != "paused"))
+            if (running.Count > 0 || homes.Exists(manager => manager.Node.Life != NodeState.Paused))
             {
                 _seenAt = now;
                 _missingSince = null;

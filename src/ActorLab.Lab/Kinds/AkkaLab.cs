@@ -24,9 +24,12 @@ internal abstract class AkkaLab(LabParts parts, Func<LiveLab, FrameSource> frame
     /// <summary>The sentence for a node that exited while it started.</summary>
     protected abstract string WhyNotStarted(NodeInfo node);
 
+    protected override Task<string> Start(Action<string> progress, string node, Func<string, Task> start) =>
+        Starter.Start(progress, node, start);
+
     protected Palette ClusterPalette()
     {
-        var leaders = new LeaderWatch(Parts.Supervisor, Parts.Survey, Parts.Board, Parts.Faults, Parts.Diary);
+        var leaders = new LeaderWatch(Parts.Supervisor, Parts.Survey, Parts.Board, Parts.Faults);
         var departure = new MemberDeparture(Parts.Supervisor, Parts.Survey, Parts.Nodes);
         var members = new MemberCommands(Parts.Survey, Parts.Nodes, Parts.Setup, Akka, departure);
         return new ClusterPalette(Parts.Survey, Live.Inspector, leaders, members).Palette;

@@ -46,16 +46,16 @@ internal sealed class ApplicationLab : AkkaLab
     private IReadOnlyList<Palette> CommonPalettes =>
     [
         ClusterPalette(),
-        new AppNodePalette(_app, Parts.Supervisor, Parts.Folder, Starter, Adder, Machines, Parts.Log).Palette,
+        new AppNodePalette(_app, Parts.Supervisor, Parts.Folder, Processes, Starter, Adder, Machines, Parts.Log).Palette,
         .. FaultPalettes(ProbeFootnote, linkSummary: "Delay or drop the packets between nodes, Akka's heartbeats included."),
-        new JournalPalette(Parts.Supervisor, Parts.Survey, Parts.Faults).Palette,
+        new JournalPalette(Parts.Survey, Processes).Palette,
         new LogPalette(Parts.Logs).Palette,
         new AppLivePalette(_users, SetUp, Live).Palette,
         .. ActorSystemPalettes(),
     ];
 
     public override IReadOnlyList<Palette> Palettes() => _app.Application.IsBuiltIn
-        ? new BankSpecCommand(Parts.Folder, _users, _app.Application.Request, Parts.Diary, Parts.Faults, Parts.Survey.Ids.Count)
+        ? new BankSpecCommand(Parts.Folder, _users, _app.Application.Request, Live.Record, Parts.Survey.Ids.Count)
             .AddTo([.. CommonPalettes, new BankPalette(Bank).Palette])
         : CommonPalettes;
 

@@ -42,7 +42,7 @@ internal sealed class ProgramLab : RunningLab
         return
         [
             new WorkloadPalette(_bin, Parts.Supervisor, Parts.Survey, Live.Loads, paused).Palette,
-            new ProgramNodePalette(_bin, Parts.Supervisor, Parts.Log).Palette,
+            new ProgramNodePalette(Parts.Supervisor, Processes, Parts.Log).Palette,
             .. FaultPalettes(
                 partitionFootnote: "Clients and services are never cut off.",
                 linkSummary: "Faults for messages between nodes. Those of clients and services are never affected.",
@@ -64,4 +64,13 @@ internal sealed class ProgramLab : RunningLab
     public override double? UptimeSeconds(NodeInfo node, NodeStatus? status) => (DateTimeOffset.Now - node.Started)?.TotalSeconds;
 
     public override string? TroubleOf(NodeInfo node, NodeStatus? status) => _bin.TroubleOf(node.Name);
+
+    protected override async Task<string> Start(Action<string> progress, string node, Func<string, Task> start)
+    {
+        await start(node).ConfigureAwait(false);
+        progress($"{node} starts");
+        return await _bin.WhyNotReady(node).ConfigureAwait(false) is { } why
+            ? throw new CommandFailed(why)
+            : $" runs as process {Parts.Supervisor[node].Pid}";
+    }
 }

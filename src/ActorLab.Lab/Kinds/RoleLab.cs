@@ -33,14 +33,14 @@ internal sealed class RoleLab(LabParts parts)
         var forms = FormCommandsWith(scenarios);
         var paused = new PausedOperations(Parts.Board, Parts.Time);
         var troubles = new RoleTroubles(Parts.Survey, Parts.Board);
-        var skews = new SkewCommands(Parts.Survey, Parts.Faults, Parts.Board, Parts.Limits);
+        var skews = new SkewCommands(Processes, Parts.Board);
         var mutants = new BreakCommand(Parts.Survey, Parts.Board, Parts.Faults, Live, scenarios, forms);
         var spec = new RoleSpecCommand(
             Parts.Folder, Live, Parts.Board, Parts.Survey.Ids.Count, () => LabHocon.Load(Parts.Options.Settings, Parts.Options.Hocon));
         return spec.AddTo(
         [
             ClusterPalette(),
-            new AkkaNodePalette(Parts.Supervisor, Parts.Folder, Starter, Machines, Parts.Log).Palette,
+            new AkkaNodePalette(Parts.Supervisor, Parts.Folder, Processes, Machines, Parts.Log).Palette,
             .. FaultPalettes(ProbeFootnote, LinkSummary),
             scenarios.Palette,
             .. AlgorithmIndex.Forms.Select(form => troubles.NamedIn(paused.In(forms.PaletteOf(form), form))),

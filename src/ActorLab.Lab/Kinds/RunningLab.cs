@@ -1,8 +1,10 @@
 using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Programs;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -51,6 +53,16 @@ internal abstract class RunningLab : IAsyncDisposable
 
     protected abstract FaultHosts FaultHost { get; }
 
+    protected ProcessFaults Processes =>
+        new(Parts.Supervisor, Parts.Faults) { AwaitedStart = Start, ConfiguredClockBound = Parts.Limits.ClockUncertainty };
+
+    private NetworkFaultCommands Network => new(() => Processes, Admit, NewSeed)
+    {
+        PartitionSeed = NewSeed,
+        PlannedRules = () => Parts.Striker.Rules,
+        Editing = Parts.Faults.Editing,
+    };
+
     private FaultPlanCheck PlanCheck => new(Parts.Survey.Ids, "the lab", Parts.Board.Build, KnownScenarios) { Host = FaultHost };
 
     /// <summary>The only place that asks which kind of node a lab has.</summary>
@@ -91,6 +103,9 @@ internal abstract class RunningLab : IAsyncDisposable
         RecordingStories.Keep(AlgorithmIndex.Recorded, Parts.Folder.Root, Parts.Log);
     }
 
+    /// <inheritdoc cref="AwaitedStart"/>
+    protected abstract Task<string> Start(Action<string> progress, string node, Func<string, Task> start);
+
     /// <exception cref="BadInput">The plan cannot strike these nodes.</exception>
     protected virtual void RequirePossible(FaultPlan plan) => PlanCheck.Require(plan);
 
@@ -107,12 +122,20 @@ internal abstract class RunningLab : IAsyncDisposable
     /// <summary>The palettes <c>partition</c>, <c>link</c> and <c>fault</c>.</summary>
     protected IEnumerable<Palette> FaultPalettes(string partitionFootnote, string linkSummary, bool showsDamagedFrames = true) =>
     [
-        new PartitionPalette(Parts.Survey, Parts.Nodes, Parts.Faults) { Footnote = partitionFootnote }.Palette,
-        new LinkPalette(Parts.Survey, Parts.Nodes, Parts.Faults, Parts.Striker, RequirePossible)
+        new PartitionPalette(Parts.Survey, Parts.Nodes, Parts.Faults, Network) { Footnote = partitionFootnote }.Palette,
+        new LinkPalette(Parts.Survey, Parts.Nodes, Parts.Faults, Network)
         {
             Summary = linkSummary,
             ShowsDamagedFrames = showsDamagedFrames,
         }.Palette,
         new FaultPalette(Parts.Survey, Parts.Faults, Parts.Player, Parts.Striker, Parts.Options.Shape, RequirePossible).Palette,
     ];
+
+    private static long NewSeed() => Random.Shared.Next(1, 1_000_000);
+
+    private LinkRule Admit(LinkRule rule)
+    {
+        RequirePossible(rule);
+        return rule with { Id = Parts.Faults.NextRule(Parts.Faults.Current) };
+    }
 }

@@ -34,12 +34,11 @@ internal sealed class AppFrame(Supervisor supervisor, Func<string, NodeWatch> wa
             news.Line(warning, Tone.Warn);
         }
 
-        string[] starved = [.. supervisor.Nodes.Where(node => node.StarvedSince is not null).Select(node => node.Name)];
+        string[] starved = [.. supervisor.Nodes.Where(node => node.IsStarved).Select(node => node.Name)];
         return frame with
         {
             Nodes = [.. frame.Nodes.UnionBy(_added.Select(node => node.Frame), node => node.Name)],
             Scenarios = [Scenario() with { Parts = AppParts.Of(frame.Akka as AkkaFrame) }],
-            Bands = [.. frame.Bands, .. Starvations()],
             Akka = frame.Akka is AkkaFrame akka ? akka with { Starved = starved } : null,
             IsApplication = true,
         };
@@ -50,11 +49,6 @@ internal sealed class AppFrame(Supervisor supervisor, Func<string, NodeWatch> wa
 
     public override Task<Picture> Draw(ScenarioPlan plan, string? property, CancellationToken stopped) =>
         throw new CommandFailed("An application has no diagram.");
-
-    private IEnumerable<FaultBand> Starvations() =>
-        from node in supervisor.Nodes
-        where node.StarvedSince is not null
-        select new FaultBand(node.StarvedSince!.Value, null, $"{node.Name} starved");
 
     private ScenarioFrame Scenario() => new(
         users.Plan.Name, users.Plan.Parameters, "The members as each node sees them, and what lives on it.", Legend: "", HasLeaders: false,

@@ -3,6 +3,7 @@ using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -25,7 +26,7 @@ internal sealed class FrameMaker(IReadOnlyList<NodeWatch> nodes, FaultPlans plan
         var now = TraceRing.Now;
         var faults = plans.Current;
         var flaps = plans.Flapping is not null;
-        var struck = live.FaultsSoFar;
+        var struck = live.Record.All;
         var oldest = now - OperationLog.WindowMicros;
         var akka = live.Source is AppFrame || (live.Source is RoleFrame && live.Stream.IsAkkaWanted) ? live.Inspector.Watch() : null;
         var frame = new Frame(
@@ -35,7 +36,7 @@ internal sealed class FrameMaker(IReadOnlyList<NodeWatch> nodes, FaultPlans plan
             Millis = now - _last > OperationLog.UnwatchedMicros ? 0 : (now - _last) / 1000,
             Flaps = flaps,
             Akka = akka,
-            Bands = [.. FaultDiary.Bands(struck, oldest).TakeLast(MaxBands)],
+            Bands = [.. FaultRecord.Bands(struck, oldest).TakeLast(MaxBands)],
         };
         var outputs = new List<JsonObject>();
         var figures = new OutputWriter(output => outputs.Add(OutputJson.Write(output)));

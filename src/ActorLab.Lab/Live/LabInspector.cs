@@ -175,14 +175,14 @@ internal sealed class LabInspector(
         return node.Answer ?? Task.CompletedTask;
     }
 
-    private string LifeOf(NodeInfo info) => (info.Life, _nodes[info.Name]) switch
+    private NodeState LifeOf(NodeInfo info) => (info.Life, _nodes[info.Name]) switch
     {
-        (NodeLife.Paused, _) => "paused",
-        (NodeLife.Running, { Failures: 0 }) when _watch.CursorOf(info.Name) == 0 => "running", // the first question is still open
-        (NodeLife.Running, { AnsweredQuestionAt: 0 }) when DateTimeOffset.Now - info.Started < TimeSpan.FromMinutes(1) => "starting",
-        (NodeLife.Running, { AnsweredQuestionAt: > 0, Failures: 0 }) => "running",
-        (NodeLife.Running or NodeLife.Unreachable, _) => "silent",
-        _ => "down",
+        (NodeLife.Paused, _) => NodeState.Paused,
+        (NodeLife.Running, { Failures: 0 }) when _watch.CursorOf(info.Name) == 0 => NodeState.Running, // the first question is still open
+        (NodeLife.Running, { AnsweredQuestionAt: 0 }) when DateTimeOffset.Now - info.Started < TimeSpan.FromMinutes(1) => NodeState.Starting,
+        (NodeLife.Running, { AnsweredQuestionAt: > 0, Failures: 0 }) => NodeState.Running,
+        (NodeLife.Running or NodeLife.Unreachable, _) => NodeState.Silent,
+        _ => NodeState.Down,
     };
 
     /// <summary>A frame, and when the oldest answer in it was asked for. Silent nodes do not count.</summary>

@@ -1,4 +1,5 @@
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -36,8 +37,7 @@ internal sealed class LiveEvents
 
     private static string NameOf(FaultAction action) => action switch
     {
-        // The diary has a crash for every end of a process, also for an orderly one.
-        FaultAction.Crash crash => $"{crash.Node} goes down",
+        FaultAction.Crash or FaultAction.Stop => $"{((IOfNode)action).Node} goes down",
         FaultAction.Restart restart => $"{restart.Node} restarts",
         FaultAction.Pause pause => $"{pause.Node} is paused",
         FaultAction.Resume resume => $"{resume.Node} resumes",

@@ -1,6 +1,7 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -8,21 +9,20 @@ namespace ActorLab.Lab;
 internal sealed class LiveLab : IAsyncDisposable
 {
     private readonly DataFolder _folder;
-    private readonly FaultDiary _diary;
     private readonly CancellationTokenSource _ended = new();
     private readonly Task _running;
 
     public LiveLab(LabParts lab, Func<LiveLab, FrameSource> sourceFor)
     {
         _folder = lab.Folder;
-        _diary = lab.Diary;
+        Record = lab.Supervisor.Record;
         Inspector = new LabInspector(lab.Supervisor, lab.Survey, lab.Nodes, lab.Faults, lab.Log, _ended.Token);
         Source = sourceFor(this);
-        Judge = new LiveJudge(lab.Board, lab.Folder, lab.Machines, lab.Diary, plan => Describe(plan, lab.Board), _ended.Token)
+        Judge = new LiveJudge(lab.Board, lab.Folder, lab.Machines, lab.Supervisor, plan => Describe(plan, lab.Board), _ended.Token)
         {
             HasTurns = Source.HasTurns,
         };
-        Pictures = new LivePictures(lab.Survey, lab.Nodes, lab.Diary, Judge);
+        Pictures = new LivePictures(lab.Survey, lab.Nodes, Record, Judge);
         Loads = new SteadyLoads(
             lab.Supervisor, lab.Survey, lab.Nodes, lab.Board, lab.Time, lab.Log, Operations, Source.OwnLoad, _ended.Token);
         List<NodeWatch> nodes = [.. lab.Supervisor.Names.Select(node => new NodeWatch(lab.Supervisor, lab.Nodes, lab.Folder, node))];
@@ -39,7 +39,7 @@ internal sealed class LiveLab : IAsyncDisposable
 
     public FrameSource Source { get; }
 
-    public IReadOnlyList<DatedFault> FaultsSoFar => _diary.All();
+    public FaultRecord Record { get; }
 
     public LiveJudge Judge { get; }
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Core.Figures;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -53,7 +54,7 @@ internal sealed class LivePicture
     {
         var shown = WithChanges(turns);
         var picture = new LivePicture(watch.Scenario, [.. shown.Select(one => one.Turn)]);
-        var faults = new Queue<DatedFault>(FaultDiary.InForceFrom(struck, picture._began));
+        var faults = new Queue<DatedFault>(FaultRecord.InForceFrom(struck, picture._began));
         var reel = new TurnReel(watch.Scenario.Illustration, StatesBefore(watch, shown.Select(one => one.Turn.Happening)));
         var last = -1;
         foreach (var (turn, changes) in shown)
@@ -139,7 +140,7 @@ internal sealed class LivePicture
             };
             var text = kind == TraceKind.Fault ? FaultWords.Of(fault.Action) : "";
             var place = _events.Add(at, kind, new Address(node, ""), text);
-            if (fault.Subject == FaultDiary.Cuts && FaultText.CutsOf(text) is { } cuts)
+            if (fault.IsOfCuts && FaultText.CutsOf(text) is { } cuts)
             {
                 _events.Cut(place, _cuts = cuts);
             }

@@ -1,11 +1,12 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
 /// <summary>Finds the turns of a running scenario that a diagram is asked for.</summary>
-internal sealed class LivePictures(NodeSurvey survey, NodeClient client, FaultDiary diary, LiveJudge judge)
+internal sealed class LivePictures(NodeSurvey survey, NodeClient client, FaultRecord record, LiveJudge judge)
 {
     /// <param name="plan">What runs.</param>
     /// <param name="property">A broken property whose moment is wanted; null for the present.</param>
@@ -28,14 +29,14 @@ internal sealed class LivePictures(NodeSurvey survey, NodeClient client, FaultDi
             return await OfTraces(plan.Name, stopped).ConfigureAwait(false);
         }
 
-        return LivePicture.Of(watch!, turns, broken, diary.All());
+        return LivePicture.Of(watch!, turns, broken, record.All);
     }
 
     /// <summary>The turns up to a time, in microseconds since the Unix epoch.</summary>
     /// <exception cref="CommandFailed">None is known.</exception>
     public Picture UpTo(ScenarioPlan plan, long at) =>
         judge.Find(plan) is { HasGap: false } watch && watch.Recent.All().Where(turn => turn.At <= at).ToList() is [_, ..] turns
-            ? LivePicture.Of(watch, turns, null, [.. diary.All().Where(fault => fault.At <= at)])
+            ? LivePicture.Of(watch, turns, null, [.. record.All.Where(fault => fault.At <= at)])
             : throw new CommandFailed("The lab has no turns from that time. Diagram shows those that it has.");
 
     /// <summary>Without a whole feed there are no states, but each node still has its own trace.</summary>

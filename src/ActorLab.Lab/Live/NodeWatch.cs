@@ -26,11 +26,11 @@ internal sealed class NodeWatch(Supervisor supervisor, NodeClient client, DataFo
             var info = supervisor[node];
             var life = info.Life switch
             {
-                NodeLife.Paused => "paused",
-                NodeLife.Running when _answeredStart != info.Starts && DateTimeOffset.Now - info.Started < TimeSpan.FromMinutes(1) => "starting",
-                NodeLife.Running => _isSilent ? "silent" : "running",
-                NodeLife.Unreachable => "silent",
-                _ => "down",
+                NodeLife.Paused => NodeState.Paused,
+                NodeLife.Running when _answeredStart != info.Starts && DateTimeOffset.Now - info.Started < TimeSpan.FromMinutes(1) => NodeState.Starting,
+                NodeLife.Running => _isSilent ? NodeState.Silent : NodeState.Running,
+                NodeLife.Unreachable => NodeState.Silent,
+                _ => NodeState.Down,
             };
             return new NodeFrame(node, life, info.Pid, folder.Run.Placement?[node]);
         }

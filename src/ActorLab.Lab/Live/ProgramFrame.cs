@@ -2,6 +2,7 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Programs;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -37,7 +38,7 @@ internal sealed class ProgramFrame(Supervisor supervisor, LabTime time, LiveLab 
         Task.FromResult(ProgramPicture.Recent(bin.Cluster.Router.Journal, $"The last messages of {plan.Name}", FaultsFrom));
 
     private IEnumerable<(long At, FaultAction Action)> FaultsFrom(long began) =>
-        FaultDiary.InForceFrom(live.FaultsSoFar, began).Select(fault => (fault.At, fault.Action));
+        FaultRecord.InForceFrom(live.Record.All, began).Select(fault => (fault.At, fault.Action));
 
     private ScenarioFrame Next(long now)
     {

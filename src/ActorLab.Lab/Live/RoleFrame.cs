@@ -74,7 +74,7 @@ internal sealed class RoleFrame(ScenarioBoard board, LabTime time, LiveActors ac
     /// <summary>From the turns that the judge follows. Once it has missed some, the states that it knows are stale.</summary>
     private RunSoFar? SoFar(ScenarioPlan plan, Frame frame)
     {
-        var down = frame.Nodes.Where(node => node.Life == "down").Select(node => new NodeId(node.Name)).ToSet();
+        var down = frame.Nodes.Where(node => node.Life == NodeState.Down).Select(node => new NodeId(node.Name)).ToSet();
         var cuts = frame.Cuts.Select(cut => cut.Split('>')).Select(ends => new Link(new NodeId(ends[0]), new NodeId(ends[1]))).ToSet();
         return live.Judge.Find(plan) is { HasGap: false } watch
             && watch.Recent.States().Count == watch.Scenario.Placements.Count

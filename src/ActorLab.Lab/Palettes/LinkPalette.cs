@@ -1,11 +1,11 @@
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
 /// <summary><c>link</c>: what happens to messages between nodes.</summary>
-internal sealed class LinkPalette(
-    NodeSurvey survey, NodeClient client, FaultPlans faults, FaultStriker striker, Action<LinkRule> requirePossible)
+internal sealed class LinkPalette(NodeSurvey survey, NodeClient client, FaultPlans faults, NetworkFaultCommands network)
 {
     /// <summary>Says which messages the rules affect.</summary>
     public required string Summary { get; init; }
@@ -15,38 +15,10 @@ internal sealed class LinkPalette(
 
     public Palette Palette => new("link", Summary,
     [
-        .. LinkSyntax.All.Select(Rule),
+        .. LinkSyntax.All.Select(network.Adding),
         LinkSyntax.Show with { Handler = Show },
-        LinkSyntax.Clear with { Handler = Clear },
+        network.Clear,
     ]);
-
-    private Command Rule(LinkSyntax syntax) =>
-        syntax.Command with { Handler = (c, stopped) => Add(c, syntax, stopped) };
-
-    private async Task Add(CommandContext c, LinkSyntax syntax, CancellationToken stopped)
-    {
-        var rule = syntax.Read(c, Random.Shared.Next(1, 1_000_000));
-        requirePossible(rule);
-        string? full = null;
-        var (plan, missing) = await faults.Change($"link {rule.Verb()}", plan =>
-        {
-            if (plan.Links.Count(one => !striker.Rules.Contains(one.Id)) >= LinkRule.MostRules)
-            {
-                full = LinkSyntax.TooMany;
-                return plan;
-            }
-
-            rule = rule with { Id = faults.NextRule(plan) };
-            return plan with { Links = plan.Links.Add(rule) };
-        }, stopped).ConfigureAwait(false);
-        if (full is not null)
-        {
-            throw new CommandFailed(full);
-        }
-
-        c.Line(LinkSyntax.Added(rule));
-        PartitionPalette.Tell(c, missing);
-    }
 
     private async Task Show(CommandContext c, CancellationToken stopped)
     {
@@ -77,23 +49,7 @@ internal sealed class LinkPalette(
             c.Line($"damaged frames that nodes refused since they started: {(refused.Count == 0 ? "none" : string.Join(", ", refused))}");
         }
 
-        PartitionPalette.Tell(
+        Injected.WarnOf(
             c, [.. answers.Where(answer => answer.Answer is { } at && at.Version < plan.Version).Select(answer => answer.Node.Name)]);
-    }
-
-    private async Task Clear(CommandContext c, CancellationToken stopped)
-    {
-        var before = faults.Current.Links;
-        var id = LinkSyntax.IdToClear(c, before);
-        var left = 0;
-        var (_, missing) = await faults.Change($"link clear {id}".Trim(), plan =>
-        {
-            before = plan.Links;
-            plan = plan with { Links = [.. plan.Links.Where(rule => id is not null && rule.Id != id)] };
-            left = plan.Links.Count;
-            return plan;
-        }, stopped).ConfigureAwait(false);
-        c.Say(Cell.Good(LinkSyntax.Cleared([.. before.Select(rule => rule.Id)], id, left)));
-        PartitionPalette.Tell(c, missing);
     }
 }

@@ -33,8 +33,8 @@ internal abstract class LivePalette(LiveLab live)
     protected Command Plan => new("plan", "Prints the lab's faults so far, with their times, as a plan for fault run.")
     {
         Example = "live plan",
-        Handler = Handlers.AtOnce(c => c.Data(live.FaultsSoFar is { Count: > 0 } faults
-            ? JsonSerializer.SerializeToNode(FaultDiary.PlanOf(faults), FaultJson.Options)!.AsObject()
+        Handler = Handlers.AtOnce(c => c.Data(live.Record.ToPlan() is { Schedule.IsEmpty: false } plan
+            ? JsonSerializer.SerializeToNode(plan, FaultJson.Options)!.AsObject()
             : throw new CommandFailed("There has been no fault yet: kill a node or cut a link first."))),
     };
 

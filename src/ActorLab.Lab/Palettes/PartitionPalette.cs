@@ -1,11 +1,12 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
 /// <summary><c>partition</c>: which links carry nothing.</summary>
-internal sealed class PartitionPalette(NodeSurvey survey, NodeClient client, FaultPlans faults)
+internal sealed class PartitionPalette(NodeSurvey survey, NodeClient client, FaultPlans faults, NetworkFaultCommands network)
 {
     /// <summary>Until then, what was heard may have been on its way when the plan changed, and silence may end with the next probe.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(2);
@@ -15,48 +16,18 @@ internal sealed class PartitionPalette(NodeSurvey survey, NodeClient client, Fau
 
     public Palette Palette => new("partition", PartitionSyntax.Summary,
     [
-        .. PartitionSyntax.Fixed("n1,n2|n3,n4,n5").Select(Shape),
-        Shape(PartitionSyntax.Random(() => Random.Shared.Next(1, 1_000_000))),
+        .. network.Partitions("n1,n2|n3,n4,n5"),
         new FlapPalette(survey, faults).Command(PartitionSyntax.Add, Flap),
-        PartitionSyntax.Heal with
-        {
-            Handler = (c, stopped) => c.TextOrNull("links") is { } named && LinkText.Links(named, survey.Ids) is var links
-                ? Change(c, $"heal {named}", plan => plan.Cuts.Except(links), stopped)
-                : Change(c, "heal", _ => [], stopped),
-        },
+        network.Heal,
         PartitionSyntax.Show with { Handler = Show },
     ]);
-
-    private Command Shape(PartitionSyntax shape) => shape.Command with
-    {
-        Handler = (c, stopped) =>
-        {
-            var (what, cuts) = shape.Read(c, survey.Ids);
-            return Change(c, what, plan => c.Flag("add") ? plan.Cuts.Union(cuts) : cuts, stopped);
-        },
-    };
-
-    private async Task Change(CommandContext c, string what, Func<FaultPlan, Set<Link>> edit, CancellationToken stopped)
-    {
-        var (plan, missing) = await faults.Cut(what, edit, stopped).ConfigureAwait(false);
-        c.Say(PartitionSyntax.Changed(what, plan.Cuts.Count, survey.Ids.Count * (survey.Ids.Count - 1), missing.Count == 0));
-        Tell(c, missing);
-    }
-
-    internal static void Tell(CommandContext c, IReadOnlyList<string> missing)
-    {
-        if (missing.Count > 0)
-        {
-            c.Line($"{string.Join(", ", missing)} has not confirmed yet, and will get the plan as soon as it answers", Tone.Warn);
-        }
-    }
 
     private async Task Flap(CommandContext c, string what, Flapping cuts, CancellationToken stopped)
     {
         var (_, missing) = await faults.Flap(what, cuts, stopped).ConfigureAwait(false);
         var which = cuts.Drawn is null ? $"{cuts.Links.Count} one-way links" : "different one-way links each time";
         c.Line($"{what}: {which} are cut for {Durations.Format(cuts.Period)}, then healed for as long, until partition heal");
-        Tell(c, missing);
+        Injected.WarnOf(c, missing);
     }
 
     private async Task Show(CommandContext c, CancellationToken stopped)

@@ -2,6 +2,7 @@ using System.Reflection;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Akka.Configuration;
 
 namespace ActorLab.Lab;
@@ -32,7 +33,7 @@ internal sealed class RoleSpecCommand(DataFolder folder, LiveLab live, ScenarioB
         }
 
         var subject = SpecSubject.Of(algorithm, plan.Name, plan.Parameters.ToMap(pair => pair.Key, pair => pair.Value));
-        var faults = FaultDiary.InForceFrom(live.FaultsSoFar, began).Select(fault => new PlayedStep.Fault(fault.At, fault.Action));
+        var faults = FaultRecord.InForceFrom(live.Record.All, began).Select(fault => new PlayedStep.Fault(fault.At, fault.Action));
         var steps = Typed.Where(step => step.At >= began).Concat(faults).Concat(watch.Steps.SoFar()).OrderBy(step => step.At).ToList();
         var isClassic = ClassicList.OneByOne().Any(classic => ReferenceEquals(classic, algorithm));
         var holder = HolderOf(algorithm);

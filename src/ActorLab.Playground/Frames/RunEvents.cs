@@ -18,7 +18,7 @@ internal sealed class RunEvents(Subject subject)
                 break;
             }
 
-            if (EventAt(moment.Number, before.Scene, moment.Scene) is { } named)
+            if (EventAt(moment.Number, moment.Scene) is { } named)
             {
                 events.Add(named);
             }
@@ -29,16 +29,21 @@ internal sealed class RunEvents(Subject subject)
         return _events;
     }
 
-    private EventFrame? EventAt(int number, Scene before, Scene scene)
+    private EventFrame? EventAt(int number, Scene scene)
     {
-        if (scene.Down != before.Down)
+        foreach (var fault in scene.Faults)
         {
-            return EventFrame.OfFault(number, scene.Down.Except(before.Down) is [var crashed, ..] ? $"{crashed} crashes" : "restart");
-        }
-
-        if (scene.Cuts != before.Cuts)
-        {
-            return EventFrame.OfFault(number, scene.Cuts.IsEmpty ? "healed" : "partition");
+            var name = fault switch
+            {
+                FaultAction.Crash crash => $"{crash.Node} crashes",
+                FaultAction.Restart => "restart",
+                FaultAction.Cut or FaultAction.Flap or FaultAction.Heal => scene.Cuts.IsEmpty ? "healed" : "partition",
+                _ => null,
+            };
+            if (name is not null)
+            {
+                return EventFrame.OfFault(number, name);
+            }
         }
 
         foreach (var turn in scene.Turns)

@@ -34,8 +34,8 @@ internal sealed class RunFrames(Run run)
             ? $"{SceneFrames.NameOf(run, tip)}: {broken.Name} is broken"
             : SceneFrames.NameOf(run, tip);
 
-    private static string LifeOf(NodeId node, Scene scene) =>
-        scene.Down.Contains(node) ? "down" : scene.Paused.Contains(node) ? "paused" : "running";
+    private static NodeState LifeOf(NodeId node, Scene scene) =>
+        scene.Down.Contains(node) ? NodeState.Down : scene.Paused.Contains(node) ? NodeState.Paused : NodeState.Running;
 
     private PlayFrame PlayAt(Moment now)
     {

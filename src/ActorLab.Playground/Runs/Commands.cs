@@ -7,11 +7,8 @@ internal static class Commands
 
     public static Palette TimePalette(Command[] commands) => new("time", "Decide what becomes of single messages.", commands);
 
-    public static PaletteSet ForSteering() => new(
-    [
-        new Palette("node", FaultSyntax.NodeSummary, [FaultSyntax.Kill, FaultSyntax.Start]),
-        TimePalette([TimeSyntax.Pause, .. OnMessages()]),
-    ]);
+    /// <summary>Runs a handler that is shared with the labs. Here no host makes it wait.</summary>
+    public static void Execute(Command command, CommandContext c) => command.Handler!(c, CancellationToken.None).GetAwaiter().GetResult();
 
     /// <summary>Reads a line against the definitions.</summary>
     /// <exception cref="BadInput">It is none of these commands.</exception>

@@ -46,6 +46,9 @@ internal sealed record Scene
 
     public IReadOnlyList<RunningTimer> Timers { get; init; } = [];
 
+    /// <summary>The faults since the scene before, in order. A run has branches, so its scenes are its record.</summary>
+    public IReadOnlyList<FaultAction> Faults { get; init; } = [];
+
     /// <summary>The turns since the scene before.</summary>
     public IReadOnlyList<Happening> Turns { get; init; } = [];
 

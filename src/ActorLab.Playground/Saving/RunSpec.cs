@@ -72,7 +72,7 @@ internal static class RunSpec
         {
             var at = 2L * moment.Number;
             var line = run is WatchedRun ? WatchedRun.CommandOf(moment.Move) : null;
-            var faults = moment.Before is null ? [] : FaultsBetween(at, moment.Before.Scene, moment.Scene);
+            var faults = moment.Before is null ? [] : FaultsAt(at, moment.Scene);
             if (isCalm && faults.Count > 0)
             {
                 isCalm = false;
@@ -96,25 +96,14 @@ internal static class RunSpec
         return [.. steps.Concat(turns.SoFar()).OrderBy(step => step.At)];
     }
 
-    private static List<PlayedStep> FaultsBetween(long at, Scene before, Scene after)
+    private static List<PlayedStep> FaultsAt(long at, Scene scene)
     {
-        var rebooted = after.Turns.Where(turn => turn.Input is Input.Boot && before.States.Any(role => role.Address == turn.Where))
-            .Select(turn => turn.Where.Node).ToSet();
-        IEnumerable<FaultAction> ofNodes =
-        [
-            .. after.Down.Union(rebooted).Except(before.Down).Select(node => new FaultAction.Crash(node)),
-            .. before.Down.Union(rebooted).Except(after.Down).Select(node => new FaultAction.Restart(node)),
-            .. after.Paused.Except(before.Paused).Select(node => new FaultAction.Pause(node)),
-        ];
-        List<PlayedStep> steps = [.. ofNodes.Select(fault => new PlayedStep.Fault(at, fault))];
-        steps.AddRange(PlayedStep.Between(at, PlanOf(before), PlanOf(after)));
-        if (after.HasLostMessage)
+        List<PlayedStep> steps = [.. scene.Faults.Select(fault => new PlayedStep.Fault(at, fault))];
+        if (scene.HasLostMessage)
         {
             steps.Add(new PlayedStep.LeftOut(at, "the loss of a single message"));
         }
 
         return steps;
     }
-
-    private static FaultPlan PlanOf(Scene scene) => FaultPlan.None with { Cuts = scene.Cuts, Links = scene.Rules };
 }

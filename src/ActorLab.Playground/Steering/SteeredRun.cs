@@ -1,10 +1,11 @@
 using ActorLab.Checking;
 using ActorLab.Checking.Kernel;
+using ActorLab.Workbench;
 
 namespace ActorLab.Playground;
 
 /// <summary>A run in which a person chooses each step among those that the checker would explore. Its first move chooses a start.</summary>
-internal sealed class SteeredRun : Run
+internal sealed class SteeredRun : Run, IFaultHost
 {
     private readonly Walker _walker;
     private readonly WorldScenes _scenes;
@@ -14,6 +15,12 @@ internal sealed class SteeredRun : Run
         : base(setup, subject)
     {
         Checker = checker;
+        var nodes = new NodeFaultCommands(() => this);
+        Palettes = new(
+        [
+            new Palette("node", FaultSyntax.NodeSummary, [nodes.Kill, nodes.Start]),
+            Commands.TimePalette([TimeSyntax.Pause, .. Commands.OnMessages()]),
+        ]);
         _walker = checker.NewWalker();
         _scenes = new WorldScenes(subject, checker, _walker);
         var blank = WorldScenes.Blank();
@@ -21,7 +28,12 @@ internal sealed class SteeredRun : Run
         Begin(blank);
     }
 
-    public override PaletteSet Palettes { get; } = Commands.ForSteering();
+    public override PaletteSet Palettes { get; }
+
+    public Set<NodeId> Ids => Subject.Nodes;
+
+    /// <summary>The checker has no partitions: it loses single messages instead.</summary>
+    public FaultPlan InForce => FaultPlan.None;
 
     public CheckerSetup Checker { get; }
 
@@ -63,13 +75,7 @@ internal sealed class SteeredRun : Run
         var (palette, command, given) = Commands.Parse(line, Palettes, Subject.Nodes);
         if (palette == "node")
         {
-            var kind = command == "kill" ? StepKind.Crash : StepKind.Restart;
-            foreach (var node in given.Nodes("nodes"))
-            {
-                Take(step => step.Kind == kind && step.Where.Node.Name == node, kind == StepKind.Crash
-                    ? $"{node} cannot crash now: it is down, or no crash is left. Allow more crashes under Settings."
-                    : $"{node} is not down.");
-            }
+            Commands.Execute(Palettes.Find(palette, command).Command, given);
         }
         else if (command != "pause")
         {
@@ -78,6 +84,24 @@ internal sealed class SteeredRun : Run
                 ?? throw new BadInput($"No message {number} is under way.");
             Take(step => WorldScenes.CommandOn(flight.From, flight.To, flight.Message, step) == command, $"You cannot {command} it now.");
         }
+    }
+
+    public Task<Injected> Inject(FaultRequest request, CancellationToken cancellationToken)
+    {
+        foreach (var action in request.Actions)
+        {
+            var (kind, refusal) = action switch
+            {
+                FaultAction.Crash =>
+                    (StepKind.Crash, "cannot crash now: it is down, or no crash is left. Allow more crashes under Settings."),
+                FaultAction.Restart => (StepKind.Restart, "is not down."),
+                _ => throw IFaultHost.Lacks("The model checker", action),
+            };
+            var node = ((IOfNode)action).Node;
+            Take(step => step.Kind == kind && step.Where.Node == node, $"{node} {refusal}");
+        }
+
+        return Task.FromResult(new Injected());
     }
 
     /// <summary>Takes the first step on offer that is wanted.</summary>

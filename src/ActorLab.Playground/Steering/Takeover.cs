@@ -41,10 +41,7 @@ internal sealed class Takeover(SteeredRun steered, Scene goal)
         };
     }
 
-    /// <summary>A node that was up and boots has crashed within the moment.</summary>
-    private static Set<NodeId> CrashesAt(Moment moment) => moment.Before is { } before
-        ? moment.Scene.Down.Union(BootsOf(moment.Scene).Select(boot => boot.Where.Node).ToSet()).Except(before.Scene.Down)
-        : [];
+    private static Set<NodeId> CrashesAt(Moment moment) => [.. moment.Scene.Faults.OfType<FaultAction.Crash>().Select(crash => crash.Node)];
 
     private static IEnumerable<Happening> BootsOf(Scene scene) => scene.Turns.Where(turn => turn.Input is Input.Boot);
 

@@ -47,6 +47,7 @@ internal sealed class WorldScenes(Subject subject, CheckerSetup checker, Walker 
         var scene = from.Scene with
         {
             Turns = [.. step.Boots.Add(step).Where(one => one.Counts).Select(one => one.Turn).OfType<Happening>()],
+            Faults = [.. FaultsIn(step)],
             HasLostMessage = step.Kind is StepKind.Drop or StepKind.Lost,
             Told = new(() => StepWords.Tell(subject, step)),
             Lines = new(() => LinesOf(step)),
@@ -81,6 +82,14 @@ internal sealed class WorldScenes(Subject subject, CheckerSetup checker, Walker 
         };
         _ways[scene] = way;
         return scene;
+    }
+
+    /// <summary>A node can also crash in the middle of a turn, even of the one in which it boots.</summary>
+    private static IEnumerable<FaultAction> FaultsIn(StoryStep step)
+    {
+        var crashes = step.Boots.Add(step).Where(part => part.Kind == StepKind.Crash || part.Torn is not null)
+            .Select(FaultAction (part) => new FaultAction.Crash(part.Where.Node)).Distinct();
+        return step.Kind == StepKind.Restart ? crashes.Prepend(new FaultAction.Restart(step.Where.Node)) : crashes;
     }
 
     /// <summary>A timer may expire at any time here, so it is drawn as one that has just begun.</summary>

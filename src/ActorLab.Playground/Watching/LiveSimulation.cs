@@ -24,6 +24,7 @@ internal sealed class LiveSimulation
     private readonly List<Reply> _replies = [];
     private readonly RunStandings _standings;
     private readonly HashSet<object> _lies = new(ReferenceEqualityComparer.Instance);
+    private readonly List<FaultAction> _faults = [];
     private List<TurnSeen> _turns = [];
     private int _commandCount;
 
@@ -32,7 +33,7 @@ internal sealed class LiveSimulation
         _subject = subject;
         _setup = setup;
         _commands = commands;
-        var options = setup.Options with { Watch = See, WatchUndone = one => Undone = Undone.Add(one) };
+        var options = setup.Options with { Watch = See, WatchFault = _faults.Add, WatchUndone = one => Undone = Undone.Add(one) };
         var isCluster = setup.Form is not null;
         _nodes = new SimulatedNodes(commands.Form, setup.Scenario, options)
         {
@@ -87,6 +88,7 @@ internal sealed class LiveSimulation
     {
         Shown = scene;
         _turns = [];
+        _faults.Clear();
         _replies.RemoveAll(reply => !reply.IsWaiting);
     }
 
@@ -105,6 +107,7 @@ internal sealed class LiveSimulation
             NextChange = NextDue(skipsWaitingTimers: true),
             States = [.. _run.Places.Roles.Where(role => role.State is not null).Select(StateOf)],
             Undone = Undone,
+            Faults = _faults.ToArray(),
             Down = NodesWhere(nodes, node => !node.IsUp),
             Paused = NodesWhere(nodes, node => node.IsPaused),
             Cuts = _run.Cuts,

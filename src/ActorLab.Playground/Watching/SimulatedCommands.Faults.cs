@@ -1,4 +1,5 @@
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Playground;
 
@@ -13,38 +14,33 @@ internal sealed partial class SimulatedCommands
     public static IReadOnlyList<string> For(Scenario scenario, Envelope envelope) =>
         envelope.From.Node == envelope.To.Node ? WithinNode : scenario.Network.FifoPerLink ? InOrder : InAnyOrder;
 
+    private NodeFaultCommands OnNodes => new(() => _asked.Faults);
+
+    private NetworkFaultCommands OnLinks => new(() => _asked.Faults, Admit, () => _asked.LastRule + 1);
+
     private List<Palette> FaultPalettes() =>
     [
         new("node", FaultSyntax.NodeSummary,
-        [
-            OnNodes(FaultSyntax.Kill, name => AnswerText.Killed(name, process: null), node => [new FaultAction.Crash(node)]),
-            OnNodes(FaultSyntax.Start, _ => " is up", node => [new FaultAction.Restart(node)]),
-            OnNodes(FaultSyntax.GracefulRestart, _ => " is up", node => [new FaultAction.Crash(node), new FaultAction.Restart(node)]),
-            OnNodes(FaultSyntax.Pause, AnswerText.Paused, node => [new FaultAction.Pause(node)]),
-            OnNodes(FaultSyntax.Resume, _ => AnswerText.Resumed, node => [new FaultAction.Resume(node)]),
-            Reads(FaultSyntax.List, ListNodes),
-        ]),
+            [.. OnNodes.Common, OnNodes.Start, OnNodes.GracefulRestart, AtOnce(FaultSyntax.List, ListNodes)]),
         new("partition", PartitionSyntax.Summary,
         [
-            .. LinkCommands.Shapes($"n1|{string.Join(",", _ids.Skip(1))}")
-                .Select(shape => Acts(shape.Command, (nodes, c) => new Links(nodes, _ids).Cut(c, shape))),
-            Acts(PartitionSyntax.Heal, (nodes, c) => new Links(nodes, _ids).Heal(c)),
-            Reads(PartitionSyntax.Show, (nodes, c) => PartitionSyntax.ShowCuts(c, _ids, nodes.Run.Cuts)),
+            .. OnLinks.Partitions($"n1|{string.Join(",", _ids.Skip(1))}"),
+            OnLinks.Heal,
+            AtOnce(PartitionSyntax.Show, (nodes, c) => PartitionSyntax.ShowCuts(c, _ids, nodes.Run.Cuts)),
         ]),
         new("link", "Rules for messages.",
         [
-            .. LinkSyntax.All.Select(syntax =>
-                Acts(syntax.Command, (nodes, c) => new Links(nodes, _ids).AddRule(c, syntax, rule => RequirePossible(nodes, rule)))),
-            Reads(LinkSyntax.Show, (nodes, c) => c.Table(LinkSyntax.Columns, nodes.Run.Rules.Select(LinkSyntax.RowOf))),
-            Acts(LinkSyntax.Clear with { Example = "link clear" }, (nodes, c) => new Links(nodes, _ids).ClearRules(c)),
+            .. LinkSyntax.All.Select(OnLinks.Adding),
+            AtOnce(LinkSyntax.Show, (nodes, c) => c.Table(LinkSyntax.Columns, nodes.Run.Rules.Select(LinkSyntax.RowOf))),
+            OnLinks.Clear with { Example = "link clear" },
         ]),
-        ClockPalette(),
+        new("clocks", "Set the nodes' clocks wrong.", new ClockFaultCommands(() => _asked.Faults).All),
         new("live", "The verdict.", [Reports(FaultSyntax.Verdict with { Example = $"live verdict {Form.Name}" }, ShowVerdict)]),
         Commands.TimePalette(
         [
-            Reads(TimeSyntax.Pause, (_, _) => { }), // the page has the clock
+            AtOnce(TimeSyntax.Pause with { OnlyReads = true }, (_, _) => { }), // the page has the clock
             .. Commands.OnMessages().Append(TimeSyntax.Hold)
-                .Select(command => Acts(command, (nodes, c) => ActOnMessage(nodes, c.Integer("message"), command.Name))),
+                .Select(command => AtOnce(command, (nodes, c) => ActOnMessage(nodes, c.Integer("message"), command.Name))),
         ]),
     ];
 
@@ -65,19 +61,9 @@ internal sealed partial class SimulatedCommands
         }
     }
 
-    private Command OnNodes(Command command, Func<string, string> said, Func<NodeId, FaultAction[]> faults) => Acts(command, (nodes, c) =>
+    private LinkRule Admit(LinkRule rule)
     {
-        foreach (var name in c.Nodes("nodes"))
-        {
-            var node = nodes.Run.Places.NodeAt(new NodeId(name));
-            var wasUp = node.IsUp;
-            Array.ForEach(faults(node.Id), nodes.Run.Strike);
-            c.Line(Cell.Strong(name), wasUp || node.IsUp ? said(name) : " is down");
-        }
-    });
-
-    private void RequirePossible(SimulatedNodes nodes, LinkRule rule)
-    {
+        var nodes = _asked;
         RequireOwnScenario(rule.Scenario);
         if (rule is LinkRule.Reorder && nodes.Scenario.Network.FifoPerLink)
         {
@@ -88,6 +74,8 @@ internal sealed partial class SimulatedCommands
         {
             throw new BadInput(Suggest.Unknown("message type", message, known));
         }
+
+        return rule with { Id = $"l{++nodes.LastRule}", Scenario = null };
     }
 
     private static BadInput NeedsOrder(Scenario scenario) =>
@@ -111,18 +99,5 @@ internal sealed partial class SimulatedCommands
 
         Action<Envelope> act = command switch { "deliver" => run.DeliverNow, "drop" => run.Lose, "hold" => run.Hold, _ => run.Repeat };
         act(envelope);
-    }
-
-    private sealed class Links(SimulatedNodes nodes, Set<NodeId> ids) : LinkCommands(ids)
-    {
-        protected override Set<Link> Cuts
-        {
-            get => nodes.Run.Cuts;
-            set => nodes.Run.Strike(value.IsEmpty ? new FaultAction.Heal() : new FaultAction.Cut(value));
-        }
-
-        protected override Seq<LinkRule> Rules { get => nodes.Run.Rules; set => nodes.Run.Strike(new FaultAction.SetLinks(value)); }
-
-        protected override int LastRule { get => nodes.LastRule; set => nodes.LastRule = value; }
     }
 }

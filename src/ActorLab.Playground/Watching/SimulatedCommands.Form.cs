@@ -17,9 +17,9 @@ internal sealed partial class SimulatedCommands
         List<Command> commands =
         [
             .. Form.Operations.Select(kind => Waits(CommandOf(kind), (nodes, c, reply) => Operate(nodes, c, reply, kind))),
-            Reads(FormSyntax.Status(Form.Name, Form.Status), ShowStatus),
-            .. Form.Excerpts.Select(excerpt => Reads(FormSyntax.Read(Form, excerpt), (nodes, c) => Read(nodes, c, excerpt))),
-            .. Form.Listings.Select(text => Reads(FaultSyntax.Of($"{Form.Name} {text.Name}", text.Summary), (_, c) => text.Show(c))),
+            AtOnce(FormSyntax.Status(Form.Name, Form.Status), ShowStatus),
+            .. Form.Excerpts.Select(excerpt => AtOnce(FormSyntax.Read(Form, excerpt), (nodes, c) => Read(nodes, c, excerpt))),
+            .. Form.Listings.Select(text => AtOnce(FaultSyntax.Reading($"{Form.Name} {text.Name}", text.Summary), (_, c) => text.Show(c))),
         ];
         if (Form.Leading is { Stand: not null } leading)
         {
@@ -28,7 +28,7 @@ internal sealed partial class SimulatedCommands
 
         if (!Form.CrashMoments.IsEmpty)
         {
-            commands.Add(Acts(FormSyntax.CrashAfter(Form), OrderCrash));
+            commands.Add(AtOnce(FormSyntax.CrashAfter(Form), OrderCrash));
             commands.Add(Waits(FormSyntax.Recover(Form), Recover));
         }
 

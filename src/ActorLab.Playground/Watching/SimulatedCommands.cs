@@ -8,7 +8,9 @@ internal sealed partial class SimulatedCommands
 {
     private readonly Set<NodeId> _ids;
     private readonly Dictionary<Command, Action<SimulatedNodes, CommandContext, Reply>> _handlers = new(ReferenceEqualityComparer.Instance);
-    private readonly HashSet<Command> _reading = new(ReferenceEqualityComparer.Instance);
+
+    /// <summary>The nodes of the line that is being carried out. A run makes new ones whenever it goes back.</summary>
+    private SimulatedNodes _asked = null!;
 
     public SimulatedCommands(ClusterForm form, Set<NodeId> ids)
     {
@@ -17,7 +19,7 @@ internal sealed partial class SimulatedCommands
         var palettes = FaultPalettes();
         if (form.Operations.Any(kind => kind.IsBalanced))
         {
-            palettes.Add(new Palette("log", LogSyntax.Summary, [Reads(LogSyntax.Tail, ShowLog)]));
+            palettes.Add(new Palette("log", LogSyntax.Summary, [AtOnce(LogSyntax.Tail, ShowLog)]));
         }
 
         if (PaletteSet.IsName(form.Name) && !PaletteSet.PromptWords.Contains(form.Name) && !palettes.Exists(one => one.Name == form.Name))
@@ -58,7 +60,7 @@ internal sealed partial class SimulatedCommands
     public bool OnlyReads(string line)
     {
         var (palette, name, given) = Commands.Parse(line, Palettes, _ids);
-        return _reading.Contains(Palettes.Find(palette, name).Command)
+        return Palettes.Find(palette, name).Command.OnlyReads
             || (KindOf(palette, name) is { } kind && kind.OnlyReads?.Invoke(ArgumentsOf(kind, given)) == true);
     }
 
@@ -67,7 +69,17 @@ internal sealed partial class SimulatedCommands
     {
         var (palette, name, given) = Commands.Parse(line, Palettes, _ids);
         var reply = new Reply(id);
-        _handlers[Palettes.Find(palette, name).Command](nodes, given.WritingTo(reply.Outputs.Add), reply);
+        var command = Palettes.Find(palette, name).Command;
+        _asked = nodes;
+        if (command.Handler is null)
+        {
+            _handlers[command](nodes, given.WritingTo(reply.Outputs.Add), reply);
+        }
+        else
+        {
+            Commands.Execute(command, given.WritingTo(reply.Outputs.Add));
+        }
+
         if (reply.IsWaiting)
         {
             nodes.Waiting.Add(reply);
@@ -104,23 +116,13 @@ internal sealed partial class SimulatedCommands
         return command;
     }
 
-    private Command Acts(Command command, Action<SimulatedNodes, CommandContext> handler) =>
+    private Command AtOnce(Command command, Action<SimulatedNodes, CommandContext> handler) =>
         Waits(command, (nodes, c, _) => handler(nodes, c));
 
-    private Command Reads(Command command, Action<SimulatedNodes, CommandContext> handler)
-    {
-        _reading.Add(command);
-        return Acts(command, handler);
-    }
-
     /// <summary>A command that reads, and whose output is shown even if it then fails.</summary>
-    private Command Reports(Command command, Action<SimulatedNodes, CommandContext> handler)
+    private Command Reports(Command command, Action<SimulatedNodes, CommandContext> handler) => Waits(command, (nodes, c, reply) =>
     {
-        _reading.Add(command);
-        return Waits(command, (nodes, c, reply) =>
-        {
-            reply.Await("", nodes.Run.Now, () => true, () => handler(nodes, c));
-            reply.Poll(nodes.Run.Now);
-        });
-    }
+        reply.Await("", nodes.Run.Now, () => true, () => handler(nodes, c));
+        reply.Poll(nodes.Run.Now);
+    });
 }

@@ -11,19 +11,20 @@ internal sealed class SimulatedNodes
 
     private readonly ClusterForm _form;
     private readonly Dictionary<long, SimulatedOperation> _open = [];
-    private readonly long _configuredBound;
 
     public SimulatedNodes(ClusterForm form, Scenario scenario, SimulationOptions options)
     {
         _form = form;
-        _configuredBound = (long)options.ClockError.TotalMicroseconds;
         Scenario = scenario;
         Run = new SimulationRun(scenario, options with { Watch = options.Watch + See, WatchReleased = Complete });
+        Faults = new SimulatorFaults(Run, options.ClockError);
     }
 
     public Scenario Scenario { get; }
 
     public SimulationRun Run { get; }
+
+    public SimulatorFaults Faults { get; }
 
     /// <summary>Whether a command that names no node goes to the leader. Links to watched runs rely on the first node instead.</summary>
     public bool PrefersLeader { get; init; }
@@ -34,11 +35,6 @@ internal sealed class SimulatedNodes
 
     /// <summary>Judges the run so far.</summary>
     public Func<List<IVerdictRow>> Verdicts { get; set; } = () => [];
-
-    /// <summary>What <c>clocks drift</c> has set, by node.</summary>
-    public Dictionary<string, long> OrderedDrifts { get; } = [];
-
-    public long ClockBound => Run.Places.Nodes[0].Clock.Bound ?? _configuredBound;
 
     public List<Reply> Waiting { get; } = [];
 
@@ -61,12 +57,6 @@ internal sealed class SimulatedNodes
 
     public static Cell LifeOf(Simulation.NodeSlot node) =>
         !node.IsUp ? Cell.Dim("down") : node.IsPaused ? Cell.Warn("paused") : Cell.Good("running");
-
-    public List<ClockSkew> Clocks()
-    {
-        var now = (long)Run.Now.TotalMicroseconds;
-        return [.. Run.Places.Nodes.Select(node => new ClockSkew(node.Id, node.Clock.OffsetAt(now), node.Clock.DriftPerSecond, now))];
-    }
 
     /// <summary>The role on a named node, or else on the default node.</summary>
     public RoleSlot Find(string role, string? node)

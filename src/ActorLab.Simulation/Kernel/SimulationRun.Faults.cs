@@ -17,6 +17,11 @@ public sealed partial class SimulationRun
     /// <returns>The fault as it struck, with what was decided in it.</returns>
     private FaultAction Apply(FaultAction action)
     {
+        if (_options.WatchFault is { } watch && ChangesLinks(action))
+        {
+            watch(action);
+        }
+
         switch (action)
         {
             case FaultAction.Crash crash:
@@ -83,6 +88,14 @@ public sealed partial class SimulationRun
         return action;
     }
 
+    private bool ChangesLinks(FaultAction action) => action switch
+    {
+        FaultAction.Cut cut => cut.Links != Cuts,
+        FaultAction.Heal => !Cuts.IsEmpty,
+        FaultAction.SetLinks links => links.Rules != Rules,
+        _ => action is FaultAction.Flap,
+    };
+
     private Seq<WriteLoss> Crash(NodeSlot[] nodes, Seq<WriteLoss> decided)
     {
         var losses = new List<WriteLoss>();
@@ -102,6 +115,7 @@ public sealed partial class SimulationRun
         }
 
         _counts.Crashes++;
+        _options.WatchFault?.Invoke(new FaultAction.Crash(node.Id));
         node.WasStopped = true;
         foreach (var role in node.Roles)
         {
@@ -166,6 +180,7 @@ public sealed partial class SimulationRun
         if (node is { IsUp: true, IsPaused: false })
         {
             _counts.Pauses++;
+            _options.WatchFault?.Invoke(new FaultAction.Pause(node.Id));
             node.WasStopped = true;
             node.IsPaused = true;
             _recorder.Add(_timeline.Now, TraceKind.Pause, _places.Of(node));
@@ -177,6 +192,7 @@ public sealed partial class SimulationRun
         if (node.IsPaused)
         {
             node.IsPaused = false;
+            _options.WatchFault?.Invoke(new FaultAction.Resume(node.Id));
             _recorder.Add(_timeline.Now, TraceKind.Resume, _places.Of(node));
             TakeWhatWaited(node);
         }
@@ -204,6 +220,7 @@ public sealed partial class SimulationRun
         }
 
         node.IsUp = true;
+        _options.WatchFault?.Invoke(new FaultAction.Restart(node.Id));
         var restart = _recorder.Add(_timeline.Now, TraceKind.Restart, _places.Of(node));
         BootRoles(node, restart);
         _clients?.Restarted(node);

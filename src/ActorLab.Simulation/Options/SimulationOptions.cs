@@ -85,6 +85,9 @@ public sealed record SimulationOptions
     /// <summary>Told at each crash, for each role of the node.</summary>
     internal Action<Core.Figures.UndoneTurns>? WatchUndone { get; init; }
 
+    /// <summary>Told of each crash, restart, pause and resumption of a node, and of each change of the cuts or the link rules.</summary>
+    internal Action<FaultAction>? WatchFault { get; init; }
+
     /// <summary>Told the effects of each turn once its disk is safe, even if that turn violates a property.</summary>
     internal Action<Address, IReadOnlyList<Effect>>? WatchReleased { get; init; }
 

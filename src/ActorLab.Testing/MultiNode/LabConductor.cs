@@ -1,4 +1,6 @@
 using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Workbench;
 using Akka.Cluster;
 using Direction = Akka.Remote.Transport.ThrottleTransportAdapter.Direction;
 
@@ -11,12 +13,15 @@ public sealed class LabConductor
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromMinutes(2);
 
     private readonly LabSpec _spec;
-    private readonly SpecLives _lives;
+    private readonly IFaultHost _host;
 
-    internal LabConductor(LabSpec spec, SpecLives lives)
+    /// <summary>Several scripts may change the cuts at once.</summary>
+    private readonly SemaphoreSlim _cutting = new(1);
+
+    internal LabConductor(LabSpec spec, IFaultHost host)
     {
         _spec = spec;
-        _lives = lives;
+        _host = host;
     }
 
     /// <summary>Whether a node is running. One with plain actors also exits when its actor system ends.</summary>
@@ -24,28 +29,28 @@ public sealed class LabConductor
 
     /// <summary>Drops all packets that a node sends to a target, receives from it, or both. Other links stay as they are.</summary>
     public Task BlackholeAsync(NodeId node, NodeId target, Direction direction = Direction.Both) =>
-        _lives.InTurn(() => _spec.Partition(_spec.Cuts.Union(Links(node, target, direction))));
+        Cut(cuts => cuts.Union(Links(node, target, direction)));
 
     /// <summary>Lets those packets through again.</summary>
     public Task PassThroughAsync(NodeId node, NodeId target, Direction direction = Direction.Both) =>
-        _lives.InTurn(() => _spec.Partition(_spec.Cuts.Except(Links(node, target, direction))));
+        Cut(cuts => cuts.Except(Links(node, target, direction)));
 
     /// <summary>Separates these nodes from the rest. They still reach each other. It replaces all earlier partitions.</summary>
-    public Task IsolateAsync(params Set<NodeId> nodes) => _lives.InTurn(() => _spec.Split(Known(nodes), _spec.Names.Except(nodes)));
+    public Task IsolateAsync(params Set<NodeId> nodes) => Cut(_ => Partition.Split(_host.Ids, [Known(nodes), _host.Ids.Except(nodes)]));
 
     /// <summary>Ends all partitions.</summary>
-    public Task HealAsync() => _lives.InTurn(_spec.Heal);
+    public Task HealAsync() => Cut(_ => []);
 
     /// <summary>Replaces the rules that drop, delay or repeat the messages of an algorithm's roles.</summary>
     public Task SetLinkRulesAsync(params Seq<LinkRule> rules) => _spec.Setup.Scenario.Placements.IsEmpty
         ? throw new InvalidOperationException("Link rules act only on the messages of an algorithm's roles, and this spec has none.")
-        : _lives.InTurn(() => _spec.Obey(rules));
+        : Inject(new FaultAction.SetLinks(rules));
 
     /// <summary>
     /// Crashes those of these nodes that are up, without leaving the cluster. Their scripts go on. Use it for both <c>Exit</c> and
     /// <c>Shutdown</c> of Akka's conductor.
     /// </summary>
-    public Task ExitAsync(params Set<NodeId> nodes) => _lives.Exit(Known(nodes));
+    public Task ExitAsync(params Set<NodeId> nodes) => Inject([.. Known(nodes).Select(node => new FaultAction.Crash(node))]);
 
     /// <summary>
     /// Makes a node leave gracefully, as SIGTERM does: it hands over its singletons and shards, and then ends. Akka's
@@ -54,27 +59,25 @@ public sealed class LabConductor
     public async Task ShutdownAsync(NodeId node)
     {
         Known([node]);
-        await _lives.InTurn(() => IsUp(node) ? _spec[node].Leave() : Task.CompletedTask);
-        await ExitAsync(node);
+        await Inject(new FaultAction.Stop(node));
     }
 
     /// <summary>Starts those of these nodes that are down, with their old addresses and data. They may not have rejoined yet.</summary>
-    public Task RestartAsync(params Set<NodeId> nodes) => _lives.Start(Known(nodes));
+    public Task RestartAsync(params Set<NodeId> nodes) => Inject([.. Known(nodes).Select(node => new FaultAction.Restart(node))]);
 
     /// <summary>Makes the writes and recoveries of a node's persistent actors fail, as if the database were away.</summary>
-    public void FailJournal(NodeId node) => Strike(node, "fails", new JournalTrouble { Fails = true });
+    public void FailJournal(NodeId node) => SetJournal(node, new FaultAction.Journal(node, Fails: true));
 
     /// <summary>Makes a node's journal acknowledge each write later.</summary>
-    public void DelayJournal(NodeId node, TimeSpan delay) => Strike(node, $"is late by {delay}", new JournalTrouble { Delay = delay });
+    public void DelayJournal(NodeId node, TimeSpan delay) => SetJournal(node, new FaultAction.Journal(node, delay));
 
     /// <summary>Crashes a node at the next write of one of its persistent actors, which is never acknowledged.</summary>
     /// <param name="node">The node.</param>
     /// <param name="stored">Whether the journal stores the write first.</param>
-    public void ExitAtNextWrite(NodeId node, bool stored = false) =>
-        Strike(node, "ends its node at the next write", new JournalTrouble { Exit = _lives.Exit, Stores = stored });
+    public void ExitAtNextWrite(NodeId node, bool stored = false) => SetJournal(node, new FaultAction.CrashAtWrite(node, stored));
 
     /// <summary>Ends the faults of all journals.</summary>
-    public void HealJournals() => _spec.Stores?.Troubles.Clear();
+    public void HealJournals() => InjectAtOnce(_host.InForce.JournalRepairs());
 
     /// <summary>Ends all faults, and restarts nodes that are down or get downed, until all are Up in one cluster.</summary>
     /// <exception cref="SpecFailure">That took more than two minutes.</exception>
@@ -88,11 +91,11 @@ public sealed class LabConductor
 
         HealJournals();
         await HealAsync();
-        await _lives.InTurn(() => _spec.Obey());
+        await Inject(new FaultAction.SetLinks([]));
         await Patience.AwaitAssert(
             async () =>
             {
-                await _lives.Exit(_spec.Nodes.Where(IsOutForGood).Select(node => node.Name).ToSet());
+                await Inject([.. _spec.Nodes.Where(IsOutForGood).Select(node => new FaultAction.Crash(node.Name))]);
                 await RestartAsync(_spec.Names);
                 await _spec.AwaitMembersUp(TimeSpan.FromSeconds(5)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 if (_spec.Nodes.All(node => node.Cluster.SelfMember.Status == MemberStatus.Removed))
@@ -125,13 +128,29 @@ public sealed class LabConductor
             && !knownToMembers.Any(member => member.UniqueAddress == cluster.SelfUniqueAddress);
     }
 
-    private void Strike(NodeId node, string what, JournalTrouble trouble)
+    private Task Inject(params FaultAction[] actions) => _host.Inject(new(actions), CancellationToken.None);
+
+    /// <summary>The journals are in this process, so their faults need no waiting.</summary>
+    private void InjectAtOnce(FaultAction[] actions) => Inject(actions).GetAwaiter().GetResult();
+
+    /// <summary>Replaces the earlier fault of that journal.</summary>
+    private void SetJournal(NodeId node, FaultAction fault)
     {
-        var stores = _spec.Stores
-            ?? throw new InvalidOperationException("Only a spec with plain actors has a journal that can fail.");
         Known([node]);
-        _spec.Say($"the journal of {node} {what}");
-        stores.Troubles[node] = trouble;
+        InjectAtOnce([.. _host.InForce.JournalRepairs(node), fault]);
+    }
+
+    private async Task Cut(Func<Set<Link>, Set<Link>> change)
+    {
+        await _cutting.WaitAsync();
+        try
+        {
+            await Inject(new FaultAction.Cut(change(_host.InForce.Cuts)));
+        }
+        finally
+        {
+            _cutting.Release();
+        }
     }
 
     private Set<Link> Links(NodeId node, NodeId target, Direction direction)

@@ -56,8 +56,8 @@ public abstract partial class MultiNodeLabSpec(SpecOptions options, ITestOutputH
     {
         await using var spec = await LabSpec.Start(output, options with { IsScripted = true });
         using var roles = new RoleWatch(spec, options.Subject);
-        await using var lives = new SpecLives(spec, exitsWithSystem: options.IsPlain);
-        var conductor = new LabConductor(spec, lives);
+        await using var faults = new SpecFaults(spec, exitsWithSystem: options.IsPlain);
+        var conductor = new LabConductor(spec, faults);
         await spec.RunOn(spec.Names, node =>
         {
             _script.Value = _scripts[node] = new Script(spec, node, conductor, roles);

@@ -52,7 +52,7 @@ public sealed class LabSpec : IAsyncDisposable
 
     internal bool FormsCluster => _options.FormsCluster;
 
-    internal Set<Link> Cuts => _plan.Cuts;
+    internal FaultPlan Plan => _plan;
 
     /// <summary>Starts the nodes. Completes when all are Up in one cluster and their roles are running.</summary>
     public static async Task<LabSpec> Start(ITestOutputHelper output, SpecOptions options)

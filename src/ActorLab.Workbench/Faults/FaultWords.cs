@@ -15,6 +15,8 @@ internal static class FaultWords
         FaultAction.RestartAll => "restart all",
         FaultAction.Pause pause => $"pause {pause.Node}",
         FaultAction.Resume resume => $"resume {resume.Node}",
+        FaultAction.Starve starve => $"{starve.Node} is {(starve.Share < 1 ? "starved" : "no longer starved")}",
+        FaultAction.Disarm disarm => $"no crash of {disarm.Node} at a write",
         FaultAction.Cut cut => $"cut {string.Join(",", cut.Links)}",
         FaultAction.Flap flap => $"flap {string.Join(",", flap.Links)} every {Durations.Format(flap.Period)}",
         FaultAction.Heal => "heal",

@@ -11,10 +11,6 @@ internal static class AkkaSyntax
 
     public static Command Add => FaultSyntax.Of("node add", "Starts one more node, which joins the cluster.");
 
-    public static Command Starve => FaultSyntax.Of(
-        "node starve n1", "Lets processes run for only a share of the time, in uneven slices, until node resume.", FaultSyntax.Nodes,
-        Parameter.Number("share", "the share of the time in which they run").Between(0.05, 0.95).AsSwitch().Or("0.2"));
-
     public static Command Leave => FaultSyntax.Of(
         "cluster leave n3", "Makes a node leave the Akka cluster gracefully; its process then exits.",
         Parameter.Node("node", "who leaves; the first running node if omitted").Optional(), Address);
@@ -33,9 +29,6 @@ internal static class AkkaSyntax
 
     private static Parameter Address => Parameter.Text("address", "its Akka address, in the place of its name", 300).AsSwitch().Short('a');
 
-    public static Command Stop(TimeSpan limit) =>
-        FaultSyntax.OnNodes("stop", $"Asks processes to exit gracefully (SIGTERM), and kills them after {Durations.Format(limit)}.");
-
     /// <summary>
     /// A starved process stands still and then runs, slice after slice. Most slices are short, and only slow it down. The fifth of every
     /// thirty is long: at the default share, its 8 s of silence take phi over Akka's default threshold, and end well within stable-after.
@@ -47,10 +40,6 @@ internal static class AkkaSyntax
         var length = number % 30 == 4 ? LongSlice : ShortSlice;
         return (length - (length * share), length * share);
     }
-
-    /// <summary>Follows the node's name in the answer to <see cref="Starve"/>.</summary>
-    public static string Starved(string node, double share) =>
-        FormattableString.Invariant($" runs only {100 * share:0.#}% of the time; node resume {node} ends that");
 
     /// <summary>The node that a command names, by its name or its address.</summary>
     /// <param name="c">The command.</param>

@@ -7,7 +7,6 @@ namespace ActorLab.Lab;
 /// <summary>What the console says of a node's answer, whether the node is real or simulated.</summary>
 internal static class AnswerText
 {
-    public const string Resumed = " is running again";
     public const string NoNodeDown = "no node is down";
 
     /// <summary>Prints the answer to an operation, or throws the sentence with which the node refused it.</summary>
@@ -45,8 +44,6 @@ internal static class AnswerText
     /// <summary>Follows the node's name. A simulated node has no process.</summary>
     public static string Killed(string node, int? process) =>
         $" was killed{(process is null ? "" : $" (process {process})")}; node start {node} starts it again";
-
-    public static string Paused(string node) => $" is paused; node resume {node} resumes it";
 
     public static string AlreadyLeads(string node, long term) => $"{node} already leads term {term}";
 

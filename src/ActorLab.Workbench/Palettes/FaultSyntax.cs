@@ -2,29 +2,16 @@ using ActorLab.Console;
 
 namespace ActorLab.Lab;
 
-/// <summary>The commands of <c>node</c> and <c>live</c> that real and simulated nodes share. Hosts add handlers.</summary>
+/// <summary>The commands of <c>node</c> and <c>live</c> that only read. Hosts add handlers.</summary>
 internal static class FaultSyntax
 {
     public const string NodeSummary = "Kill, pause and start the nodes' processes.";
 
     public static Parameter Nodes => Parameter.NodeList("nodes", "one or more nodes");
 
-    public static Command List => Of("node list", "Lists the nodes and their processes, and the machines of a lab that has several.");
+    public static Command List => Reading("node list", "Lists the nodes and their processes, and the machines of a lab that has several.");
 
-    public static Command Kill => OnNodes("kill", "Ends processes at once (SIGKILL), as a power cut would; a paused one too.");
-
-    public static Command Pause => OnNodes("pause", "Freezes processes (SIGSTOP): they keep their ports and answer nobody.");
-
-    public static Command Resume => OnNodes("resume", "Resumes paused processes (SIGCONT).");
-
-    public static Command Start => OnNodes("start", "Starts stopped nodes from their data.");
-
-    public static Command Restart => OnNodes("restart", "Kills nodes and starts them again.");
-
-    public static Command GracefulRestart =>
-        OnNodes("restart", "Stops nodes gracefully and starts them again. A simulated node stops at once.");
-
-    public static Command Verdict => Of(
+    public static Command Verdict => Reading(
         "live verdict raft", "Checks a scenario's run so far. Fails if a property is broken or cannot be checked.",
         Parameter.Text("scenario", "a running scenario", 100));
 
@@ -32,5 +19,7 @@ internal static class FaultSyntax
     public static Command Of(string example, string description, params Parameter[] parameters) =>
         new(example.Split(' ')[1], description) { Parameters = parameters, Example = example };
 
-    public static Command OnNodes(string name, string description) => Of($"node {name} n1", description, Nodes);
+    /// <summary>The same, for a command that changes nothing.</summary>
+    public static Command Reading(string example, string description, params Parameter[] parameters) =>
+        Of(example, description, parameters) with { OnlyReads = true };
 }

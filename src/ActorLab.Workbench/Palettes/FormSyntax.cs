@@ -38,9 +38,9 @@ internal static class FormSyntax
         kind.Parameters.Any(parameter => parameter.Name == "timeout") ? kind.Limit ?? UsualLimit : c.Duration("timeout");
 
     public static Command Status(string palette, StatusForm? status = null) =>
-        FaultSyntax.Of($"{palette} status", status?.Summary ?? "Shows where the roles run, and their state.");
+        FaultSyntax.Reading($"{palette} status", status?.Summary ?? "Shows where the roles run, and their state.");
 
-    public static Command Read(ClusterForm form, Excerpt excerpt) => FaultSyntax.Of(
+    public static Command Read(ClusterForm form, Excerpt excerpt) => FaultSyntax.Reading(
         $"{form.Name} {excerpt.Name} n1 --limit=10", excerpt.Summary,
         Parameter.Node("node", "whose"),
         Parameter.Integer("from", "the first index; the end if omitted").AsSwitch().Between(1, long.MaxValue),

@@ -51,7 +51,7 @@ internal sealed class LinkSyntax(string example, string description, Parameter[]
 
     public static LinkSyntax[] All => [Drop, Delay, Duplicate, Reorder, Corrupt, Bandwidth];
 
-    public static Command Show => FaultSyntax.Of("link show", "The rules in force and, on a cluster, what the nodes saw them do.");
+    public static Command Show => FaultSyntax.Reading("link show", "The rules in force and, on a cluster, what the nodes saw them do.");
 
     public static Column[] Columns =>
         ["rule", "does", "of", "from", "to", Column.Right("probability"), Column.Right("at most"), Column.Right("seed")];

@@ -23,12 +23,14 @@ internal static class LogSyntax
         Parameter.Text("request", "only lines of the request with this id", RequestNotes.MaxIdLength).AsSwitch();
 
     public static Command Tail =>
-        FaultSyntax.Of("log tail", "Shows the last lines of all nodes, including dead ones, with causes before their effects.", Request);
+        FaultSyntax.Reading(
+            "log tail", "Shows the last lines of all nodes, including dead ones, with causes before their effects.", Request);
 
     public static Command Peek =>
         new("peek", "Shows the last warnings and errors of all nodes, or the last lines of another level and above.")
         {
             Parameters = [Parameter.Choice("level", "the lowest level to show", Levels).AsSwitch().Or("warn"), OfNodes, Lines.Or(20)],
+            OnlyReads = true,
             Example = "log peek --level error",
         };
 

@@ -16,7 +16,7 @@ internal sealed class PartitionSyntax(
         Parameter.Text("links", "one-way links separated by commas, such as n1>n2,n2>n1; all if omitted").Optional());
 
     public static Command Show =>
-        FaultSyntax.Of("partition show", "Shows the requested partition and, on a cluster, what probes between the nodes observe.");
+        FaultSyntax.Reading("partition show", "Shows the requested partition and, on a cluster, what probes between the nodes observe.");
 
     public Command Command => FaultSyntax.Of($"partition {example}", description, [.. parameters, Add]);
 

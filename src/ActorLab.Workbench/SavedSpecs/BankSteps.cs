@@ -22,7 +22,7 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
 
     /// <summary>The time of the last fault, while no customers have met it.</summary>
     private long? _unservedSince;
-    private bool _hasJournalFaults;
+    private FaultPlan _inForce = FaultPlan.None;
 
     public void Write()
     {
@@ -36,19 +36,17 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
                 case PlayedStep.Request request:
                     Ask(request);
                     break;
-                case PlayedStep.Fault { Action: FaultAction.Pause or FaultAction.Resume } pause:
+                case PlayedStep.Fault { Action: FaultAction.Pause or FaultAction.Resume or FaultAction.Starve } pause:
                     script.Strike(pause.Action);
                     break;
                 case PlayedStep.Fault { Action: FaultAction.SetLinks(var rules) }:
                     script.LeaveOut(rules.IsEmpty ? "link clear" : $"the link rules {string.Join("; ", rules)}");
                     break;
+                case PlayedStep.Fault repair when FaultsInForce.HealsJournal(repair.Action):
+                    HealJournal(repair.Action);
+                    break;
                 case PlayedStep.Fault fault:
                     Strike(fault.At, fault.Action);
-                    break;
-                case PlayedStep.JournalsHeal when _hasJournalFaults:
-                    Serve();
-                    script.Once("TestConductor.HealJournals();");
-                    _hasJournalFaults = false;
                     break;
                 case PlayedStep.Leaving
                     when !run.Steps.Exists(later => later.At >= step.At && later is PlayedStep.Fault { Action: FaultAction.Stop }):
@@ -161,6 +159,17 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
         script.On(script.Name(node), $"await {call};");
     }
 
+    /// <summary>A spec heals all journals at once, so it does that when the last one has healed.</summary>
+    private void HealJournal(FaultAction repair)
+    {
+        _inForce = _inForce.After(repair)!;
+        if (_inForce.OfJournals.IsEmpty)
+        {
+            Serve();
+            script.Once("TestConductor.HealJournals();");
+        }
+    }
+
     private void Strike(long at, FaultAction fault)
     {
         if (fault is FaultAction.Cut or FaultAction.Heal)
@@ -177,7 +186,9 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
 
         _unservedSince = at;
         _faults.Add(fault);
-        _hasJournalFaults |= fault is FaultAction.Journal or FaultAction.CrashAtWrite;
+        _inForce = fault is FaultAction.Crash or FaultAction.Stop
+            ? _inForce.WithoutCrashAtWrite(((IOfNode)fault).Node)
+            : _inForce.After(fault) ?? _inForce;
         switch (fault)
         {
             case FaultAction.Crash(var node) when isAtWrite && _nodes.Contains(node):

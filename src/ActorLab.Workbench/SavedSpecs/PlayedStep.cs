@@ -7,39 +7,14 @@ namespace ActorLab.Lab;
 /// <param name="At">In microseconds. It orders the steps, and a spec never waits for it.</param>
 internal abstract record PlayedStep(long At)
 {
-    /// <summary>The faults that lead from one plan's partitions, link rules and journals to the next one's.</summary>
-    public static IEnumerable<PlayedStep> Between(long at, FaultPlan before, FaultPlan after)
-    {
-        if (before.Cuts != after.Cuts)
-        {
-            yield return new Fault(at, new FaultAction.Cut(after.Cuts));
-        }
-
-        if (before.Links != after.Links)
-        {
-            yield return new Fault(at, new FaultAction.SetLinks(after.Links));
-        }
-
-        foreach (var begun in after.OfJournals.Except(before.OfJournals))
-        {
-            yield return new Fault(at, begun);
-        }
-
-        if (after.OfJournals.IsEmpty && before.OfJournals.OfType<FaultAction.Journal>().Any())
-        {
-            yield return new JournalsHeal(at);
-        }
-    }
-
     /// <summary>Null for a command that only reads, or whose effect shows in the run's turns and faults.</summary>
     public static PlayedStep? OfCommand(long at, string palette, string command) => (palette, command) switch
     {
         ("time", "deliver" or "drop" or "duplicate" or "hold") => new LeftOut(at, $"time {command}, which acts on a single message"),
         ("clocks", "skew" or "drift" or "bound") => new LeftOut(at, $"clocks {command}: all nodes have one clock"),
         (_, "crash-after") => new LeftOut(at, $"{palette} {command}: the node crashes between two steps instead"),
-        ("actor", "crash") or ("cluster", "down" or "down-unreachable" or "join") or ("node", "add" or "starve")
+        ("actor", "crash") or ("cluster", "down" or "down-unreachable" or "join") or ("node", "add")
             or ("bank", "configure") or ("scenario", "stop") => new LeftOut(at, $"{palette} {command}"),
-        ("journal", "heal") => new JournalsHeal(at),
         _ => null,
     };
 
@@ -56,8 +31,6 @@ internal abstract record PlayedStep(long At)
     };
 
     internal sealed record Fault(long At, FaultAction Action) : PlayedStep(At);
-
-    internal sealed record JournalsHeal(long At) : PlayedStep(At);
 
     /// <summary>A node is told to leave. If it gets to its end, that is a <see cref="Fault"/>.</summary>
     internal sealed record Leaving(long At) : PlayedStep(At);

@@ -110,8 +110,11 @@ internal sealed class SpecScript(Set<NodeId> nodes)
             case FaultAction.Pause(var node):
                 LeaveOut($"the pause of {node}: all nodes are in one process");
                 break;
-            case FaultAction.Resume:
-                break; // Its pause has been named.
+            case FaultAction.Resume or FaultAction.Starve { Share: 1 }:
+                break; // What it ends has been named.
+            case FaultAction.Starve:
+                LeaveOut("node starve");
+                break;
             default:
                 LeaveOut($"the fault {Canonical.Text(fault)}");
                 break;

@@ -5,7 +5,7 @@
  *   millis: number, flaps: boolean, bands: FaultBand[], experiment: import("./backend.js").Output[], isApplication: boolean,
  *   isProgram: boolean, akka?: AkkaFrame, play?: PlayFrame, about?: AboutFrame, trouble?: string, reply?: ReplyFrame}} Frame
  * @typedef {{path: string, type: string, disk: FieldFrame[], memory: FieldFrame[], source?: string}} ActorDetails
- * @typedef {{name: string, life: string, pid?: number, machine?: string}} NodeFrame
+ * @typedef {{name: string, life: "starting" | "running" | "silent" | "paused" | "down", pid?: number, machine?: string}} NodeFrame
  * @typedef {{id: string, text: string}} RuleFrame
  * @typedef {{name: string, parameters: Record<string, number>, summary: string, legend: string, hasLeaders: boolean, parts: PartFrame[],
  *   verdicts?: VerdictFrame[], suggestedRate?: number, load?: LoadStatus, operations: LoggedOperation[], periods: PeriodFrame[],
@@ -66,7 +66,7 @@
  *   parts?: string[]}} AkkaFrame
  * @typedef {{forLink?: string, used: HoconSetting[], ignored: IgnoredSetting[]}} SettingsReport
  * @typedef {{traceHash: string, requests: RequestTotals, events: AkkaEvent[]}} RunReport
- * @typedef {{name: string, life: string, isStale: boolean, view?: NodeSnapshot}} AkkaNode
+ * @typedef {{name: string, life: "starting" | "running" | "silent" | "paused" | "down", isStale: boolean, view?: NodeSnapshot}} AkkaNode
  * @typedef {{path: string, phase: "running" | "unknown" | "handingOver" | "takingOver" | "missing" | "duplicated", homes: string[],
  *   buffered: number, role?: string, next?: string, offer?: HandOverOffer, missingSince?: number, lastGapMillis?: number}} SingletonFrame
  * @typedef

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using ActorLab.BrowserCluster;
+using ActorLab.Core;
 
 namespace ActorLab.Tests.Playground;
 
@@ -22,8 +23,8 @@ internal sealed class NamedFaults
         _hasJournalFault |= !moment.Faults.OfJournals.IsEmpty;
         _onBadLinks.UnionWith(moment.Faults.Cuts.SelectMany(cut => In($"{cut.From} {cut.To}")));
         _onBadLinks.UnionWith(moment.Faults.Links.SelectMany(rule => In($"{rule}")));
-        _stalled.UnionWith(moment.Akka.Nodes.Where(node => node.Life == "paused").Select(node => node.Name).Concat(moment.Akka.Starved!));
-        _ended.UnionWith(moment.Akka.Nodes.Where(node => node.Life == "down" || node.View?.HasEnded == true).Select(node => node.Name));
+        _stalled.UnionWith(moment.Akka.Nodes.Where(node => node.Life == NodeState.Paused).Select(node => node.Name).Concat(moment.Akka.Starved!));
+        _ended.UnionWith(moment.Akka.Nodes.Where(node => node.Life == NodeState.Down || node.View?.HasEnded == true).Select(node => node.Name));
         if (line.StartsWith("node restart", StringComparison.Ordinal))
         {
             _ended.UnionWith(In(line));
@@ -33,13 +34,13 @@ internal sealed class NamedFaults
     /// <returns>Null if there is none.</returns>
     public string? Objection(string text, ClusterMoment moment)
     {
-        bool Has(string node, string life) => Array.Exists(moment.Akka.Nodes, known => known.Name == node && known.Life == life);
+        bool Has(string node, NodeState life) => Array.Exists(moment.Akka.Nodes, known => known.Name == node && known.Life == life);
         bool IsTroubled(string node) => _ended.Contains(node) || _stalled.Contains(node) || _onBadLinks.Contains(node);
         bool IsSpeakerTroubled() => IsTroubled(In(text)[0]);
         (string Pattern, Func<string, bool> IsTrue, string Objection)[] claims =
         [
-            (@"(n\d) has ended", node => Has(node, "down"), "it runs"),
-            (@"(n\d) is paused", node => Has(node, "paused"), "it is not paused"),
+            (@"(n\d) has ended", node => Has(node, NodeState.Down), "it runs"),
+            (@"(n\d) is paused", node => Has(node, NodeState.Paused), "it is not paused"),
             (@"(n\d) has restarted", _ended.Contains, "it never ended"),
             (@"(n\d) is unreachable itself", node => IsTroubled(node) || IsSpeakerTroubled(), "nothing happened to it"),
             (@"(n\d and n\d) have reported each other", node => _onBadLinks.Contains(node) || _stalled.Count > 0, "their link is sound"),

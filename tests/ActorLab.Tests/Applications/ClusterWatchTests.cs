@@ -55,7 +55,7 @@ public sealed class ClusterWatchTests
     public void An_old_snapshot_is_no_evidence_of_calm()
     {
         Assert.Equal(AkkaTopic.Calm, Next(0, Node(1, Member(1))).Explanation[0].Topic);
-        var later = _watch.Next(5 * Second, [new NodeFrame("n1", "running")], [], FaultPlan.None);
+        var later = _watch.Next(5 * Second, [new NodeFrame("n1", NodeState.Running)], [], FaultPlan.None);
         Assert.True(later.Nodes[0].IsStale);
         Assert.DoesNotContain(later.Explanation, sentence => sentence.Topic == AkkaTopic.Calm);
     }
@@ -80,9 +80,9 @@ public sealed class ClusterWatchTests
     }
 
     [Theory]
-    [InlineData("silent", "No answer came in time from n1, although each is running.")]
-    [InlineData("down", "No node is running.")]
-    public void Nodes_that_only_missed_the_time_limit_are_told_from_ended_ones(string life, string words)
+    [InlineData(NodeState.Silent, "No answer came in time from n1, although each is running.")]
+    [InlineData(NodeState.Down, "No node is running.")]
+    internal void Nodes_that_only_missed_the_time_limit_are_told_from_ended_ones(NodeState life, string words)
     {
         var frame = _watch.Next(0, [new NodeFrame("n1", life)], [], FaultPlan.None);
         var failure = Assert.Throws<ActorLab.Console.CommandFailed>(() => ClusterCommands.Answering(frame));
@@ -121,5 +121,5 @@ public sealed class ClusterWatchTests
         home with { News = new(1, [new(1, home.At, NodeEvent.Singleton, Tickets, "started")], []) };
 
     private AkkaFrame Next(long now, params NodeSnapshot[] running) =>
-        _watch.Next(now, [.. running.Select(node => new NodeFrame(node.Node, "running"))], running, FaultPlan.None);
+        _watch.Next(now, [.. running.Select(node => new NodeFrame(node.Node, NodeState.Running))], running, FaultPlan.None);
 }

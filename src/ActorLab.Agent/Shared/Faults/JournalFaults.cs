@@ -6,6 +6,8 @@ namespace ActorLab.Agent;
 /// <summary>Strikes a journal's calls inside its circuit breaker, where the faults of a real database would.</summary>
 internal sealed class JournalFaults
 {
+    private const string Failure = "The lab makes this journal fail.";
+
     /// <summary>Long enough for a reply that did not wait for the write to reach its client.</summary>
     private static readonly TimeSpan KillAfter = TimeSpan.FromMilliseconds(200);
 
@@ -25,6 +27,9 @@ internal sealed class JournalFaults
 
     /// <summary>Told the persistence ids and the task of each write that is handed to the store.</summary>
     public Action<string[], Task>? Storing { get; set; }
+
+    /// <summary>For a node that shares its process: ends the node, and then fails. Null if the process is killed.</summary>
+    public Func<Task>? EndNode { get; init; }
 
     public bool WasCalled { get; private set; }
 
@@ -58,7 +63,7 @@ internal sealed class JournalFaults
         if (fault?.Kill == KillPoint.BeforeWrite)
         {
             await Task.Delay(KillAfter).ConfigureAwait(false);
-            Kill("before a write was stored");
+            await Kill("before a write was stored").ConfigureAwait(false);
         }
 
         var result = await Read(() =>
@@ -69,7 +74,7 @@ internal sealed class JournalFaults
         }).ConfigureAwait(false);
         if (fault?.Kill == KillPoint.AfterWrite)
         {
-            Kill("after a write was stored, before it was acknowledged");
+            await Kill("after a write was stored, before it was acknowledged").ConfigureAwait(false);
         }
 
         if (fault?.Delay > TimeSpan.Zero)
@@ -81,6 +86,15 @@ internal sealed class JournalFaults
         return result;
     }
 
+    /// <exception cref="IOException">The journal fails.</exception>
+    public void Connect()
+    {
+        if (Fault?.Fails == true)
+        {
+            throw new IOException(Failure);
+        }
+    }
+
     public Task<T> Read<T>(Func<Task<T>> read)
     {
         WasCalled = true;
@@ -90,7 +104,7 @@ internal sealed class JournalFaults
         }
 
         Interlocked.Increment(ref _struck);
-        return Task.FromException<T>(new IOException("The lab makes this journal fail."));
+        return Task.FromException<T>(new IOException(Failure));
     }
 
     /// <summary>A journal rejects what it cannot serialize. Akka relies on that never happening to sharding's own events.</summary>
@@ -104,9 +118,15 @@ internal sealed class JournalFaults
         return result;
     }
 
-    private static void Kill(string when)
+    private Task Kill(string when)
     {
+        if (EndNode is not null)
+        {
+            return EndNode();
+        }
+
         AgentEvent.Tell(AgentEventKind.Killed, "", when);
         CurrentProcess.Kill();
+        return Task.CompletedTask;
     }
 }

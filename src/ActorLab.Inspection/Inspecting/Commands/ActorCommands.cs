@@ -11,6 +11,7 @@ internal sealed class ActorCommands(IInspectedCluster cluster)
         new Command("stats", "Each node's restarts by supervisors, dead letters and fullest mailboxes.")
         {
             Example = "actor stats",
+            OnlyReads = true,
             Handler = Stats,
         },
         new Command("crash", "Makes one actor throw an exception, so that its supervisor decides what happens.")

@@ -19,16 +19,19 @@ internal sealed class ActorPalette(IAkkaSurvey akka)
                 Parameter.Integer("depth", "how many levels below it").AsSwitch().Between(0, 100).Or(4).Short('d'),
             ],
             Example = "actor hierarchy --start /system --depth 1",
+            OnlyReads = true,
             Handler = Hierarchy,
         },
         new Command("singletons", "Shows where each cluster singleton lives, sharding's coordinators included.")
         {
             Example = "actor singletons",
+            OnlyReads = true,
             Handler = Singletons,
         },
         new Command("dead-letters", "Counts the messages that reached no actor, since each node started.")
         {
             Example = "actor dead-letters",
+            OnlyReads = true,
             Handler = DeadLetters,
         },
     ]);

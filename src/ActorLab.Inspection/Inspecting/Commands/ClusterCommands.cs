@@ -13,6 +13,7 @@ internal sealed class ClusterCommands(IInspectedCluster cluster)
         {
             Parameters = [Parameter.Node("node", "whose view to show; the best-connected node's if omitted").AsSwitch()],
             Example = "cluster show",
+            OnlyReads = true,
             Handler = Show,
         },
         Reading("explain", "Says what the cluster is waiting for.", Explain),
@@ -49,7 +50,7 @@ internal sealed class ClusterCommands(IInspectedCluster cluster)
     public static List<NodeSnapshot> Answering(AkkaFrame frame)
     {
         List<NodeSnapshot> snapshots = [.. frame.Nodes.Where(node => !node.IsStale).Select(node => node.View).OfType<NodeSnapshot>()];
-        var running = frame.Nodes.Where(node => node.Life is "running" or "silent").Select(node => node.Name);
+        var running = frame.Nodes.Where(node => node.Life is NodeState.Running or NodeState.Silent).Select(node => node.Name);
         return snapshots.Count > 0 ? snapshots : throw Lab.IAkkaSurvey.NoAnswer(running);
     }
 
@@ -125,6 +126,7 @@ internal sealed class ClusterCommands(IInspectedCluster cluster)
     private Command Reading(string name, string description, Action<OutputWriter, AkkaFrame> show) => new(name, description)
     {
         Example = $"cluster {name}",
+        OnlyReads = true,
         Handler = async (c, stopped) => show(c, await cluster.Look(stopped).ConfigureAwait(false)),
     };
 
@@ -138,7 +140,7 @@ internal sealed class ClusterCommands(IInspectedCluster cluster)
         var outside = frame.Nodes.Where(node => view.Gossip.Members.All(member => member.Node != node.Name)).ToList();
         if (outside.Count > 0)
         {
-            c.Line($"Not in the cluster: {string.Join(", ", outside.Select(node => $"{node.Name} ({node.Life})"))}", Tone.Warn);
+            c.Line($"Not in the cluster: {string.Join(", ", outside.Select(node => $"{node.Name} ({node.Life.ToWord()})"))}", Tone.Warn);
         }
     }
 }

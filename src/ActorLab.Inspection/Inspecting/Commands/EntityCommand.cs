@@ -11,6 +11,7 @@ internal sealed class EntityCommand(IInspectedCluster cluster)
     {
         Parameters = [ShardingPalette.Region, Parameter.Text("entity", "a name from show-entities", 200).Short('e')],
         Example = "cluster-sharding follow-entity accounts account-7",
+        OnlyReads = true,
         Handler = Follow,
     };
 

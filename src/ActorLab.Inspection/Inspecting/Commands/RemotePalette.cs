@@ -12,11 +12,13 @@ internal sealed class RemotePalette(IInspectedCluster cluster)
         new Command("stats", "Counts each node's remoting events since it started.")
         {
             Example = "remote stats",
+            OnlyReads = true,
             Handler = Stats,
         },
         new Command("refused", "Lists the peers that each node has quarantined or gated.")
         {
             Example = "remote refused",
+            OnlyReads = true,
             Handler = Refused,
         },
     ]);

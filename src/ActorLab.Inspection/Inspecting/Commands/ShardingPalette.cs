@@ -17,6 +17,7 @@ internal sealed class ShardingPalette(IAkkaSurvey akka)
         new Command("show-regions", "Lists the shard regions of all nodes.")
         {
             Example = "cluster-sharding show-regions",
+            OnlyReads = true,
             Handler = async (c, stopped) =>
             {
                 var regions = await Regions(c, null, stopped).ConfigureAwait(false);
@@ -30,6 +31,7 @@ internal sealed class ShardingPalette(IAkkaSurvey akka)
         {
             Parameters = [Region],
             Example = "cluster-sharding region-stats entities",
+            OnlyReads = true,
             Handler = async (c, stopped) => c.Table(
                 ["shard", "node", Column.Right("entities")],
                 (await Shards(c, stopped).ConfigureAwait(false))
@@ -39,6 +41,7 @@ internal sealed class ShardingPalette(IAkkaSurvey akka)
         {
             Parameters = [Region],
             Example = "cluster-sharding show-entities entities",
+            OnlyReads = true,
             Handler = async (c, stopped) => c.Table(
                 ["entity", "shard", "lives on"],
                 (await Shards(c, stopped).ConfigureAwait(false))

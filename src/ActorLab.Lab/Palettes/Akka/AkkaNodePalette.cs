@@ -1,27 +1,24 @@
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Serilog;
 
 namespace ActorLab.Lab;
 
 /// <summary><c>node</c> for nodes that run Akka: they have ports, and can stop gracefully.</summary>
-internal class AkkaNodePalette(Supervisor supervisor, DataFolder folder, NodeStarter starter, MachineCommands machines, ILogger log)
-    : NodePalette(supervisor, log)
+internal class AkkaNodePalette(Supervisor supervisor, DataFolder folder, IFaultHost host, MachineCommands machines, ILogger log)
+    : NodePalette(supervisor, host, log)
 {
-    protected NodeStarter Starter => starter;
-
-    protected string StopLimit => Durations.Format(Supervisor.StopLimit);
-
     /// <summary>The heading of the port that serves clients.</summary>
     protected virtual string ClientPort => "etcd";
 
-    protected virtual Command Restart =>
-        OnNodes(FaultSyntax.GracefulRestart, (c, node) => starter.Start(c, node, Supervisor.Restart));
+    protected virtual Command Restart => Logged(Faults.GracefulRestart);
 
     protected override IEnumerable<Command> OwnCommands =>
     [
-        OnNodes(AkkaSyntax.Stop(Supervisor.StopLimit), Stop),
-        OnNodes(FaultSyntax.Start, (c, node) => starter.Start(c, node, Supervisor.Start)),
+        Logged(Faults.Starve),
+        Logged(Faults.Stop(Supervisor.StopLimit)),
+        Logged(Faults.Start),
         Restart,
         .. machines.All,
     ];
@@ -35,11 +32,5 @@ internal class AkkaNodePalette(Supervisor supervisor, DataFolder folder, NodeSta
             [Column.Right("remoting"), Column.Right("control"), ClientPort],
             node => [ports[node].RemotingPort, ports[node].ControlPort, ports[node].ClientPort > 0 ? ports[node].ClientPort : ""]);
         machines.List(c);
-    }
-
-    protected virtual async Task Stop(CommandContext c, string node)
-    {
-        var ended = await Supervisor.Stop(node).ConfigureAwait(false);
-        c.Line(Cell.Strong(node), ended ? " stopped" : $" did not stop within {StopLimit} and was killed");
     }
 }

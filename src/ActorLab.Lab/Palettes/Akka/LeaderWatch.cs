@@ -1,11 +1,12 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
 /// <summary>Reports changes of leader that nobody asked for, and the fault that explains each.</summary>
-internal sealed class LeaderWatch(Supervisor supervisor, NodeSurvey survey, ScenarioBoard board, FaultPlans faults, FaultDiary diary)
+internal sealed class LeaderWatch(Supervisor supervisor, NodeSurvey survey, ScenarioBoard board, FaultPlans faults)
 {
     /// <summary>A fault can cause an election after its end: links reconnect slowly, and a node may return with a higher term.</summary>
     private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(30);
@@ -38,7 +39,7 @@ internal sealed class LeaderWatch(Supervisor supervisor, NodeSurvey survey, Scen
     /// <param name="now">See <see cref="TraceRing.Now"/>.</param>
     internal static string Guess(string node, IReadOnlyList<DatedFault> struck, long now)
     {
-        var last = FaultDiary.Bands(struck, now - (long)Aftermath.TotalMicroseconds).MaxBy(band => band.To ?? long.MinValue);
+        var last = FaultRecord.Bands(struck, now - (long)Aftermath.TotalMicroseconds).MaxBy(band => band.To ?? long.MinValue);
         var fault = last?.Text switch
         {
             "cut" or "flapping" => "a partition",
@@ -99,7 +100,7 @@ internal sealed class LeaderWatch(Supervisor supervisor, NodeSurvey survey, Scen
     /// <summary>For a change that no fault explains; null if a user asked for it.</summary>
     private string? Guess(string scenario, string node) =>
         survey.KnownLeaders.IsChangeExpected(scenario) ? null
-        : faults.Current is { Cuts.IsEmpty: true, Links.IsEmpty: true, Messages.IsEmpty: true } ? Guess(node, diary.All(), TraceRing.Now)
+        : faults.Current is { Cuts.IsEmpty: true, Links.IsEmpty: true, Messages.IsEmpty: true } ? Guess(node, supervisor.Record.All, TraceRing.Now)
         : $"{node} was not heard in time; cuts or link rules are in force (fault show)";
 
     private sealed record Tenure(LeaderInTerm Leader, long? Run, int Starts, string? Cause = null);

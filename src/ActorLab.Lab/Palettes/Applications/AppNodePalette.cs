@@ -1,14 +1,16 @@
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Serilog;
 
 namespace ActorLab.Lab;
 
 /// <summary><c>node</c> for an application, whose nodes can come back with another program.</summary>
 internal sealed class AppNodePalette(
-    AppNodes app, Supervisor supervisor, DataFolder folder, NodeStarter starter, NodeAdder adder, MachineCommands machines, ILogger log)
-    : AkkaNodePalette(supervisor, folder, starter, machines, log)
+    AppNodes app, Supervisor supervisor, DataFolder folder, IFaultHost host, NodeStarter starter, NodeAdder adder,
+    MachineCommands machines, ILogger log)
+    : AkkaNodePalette(supervisor, folder, host, machines, log)
 {
     protected override string ClientPort => "http";
 
@@ -35,12 +37,6 @@ internal sealed class AppNodePalette(
         }
     }
 
-    protected override Task Stop(CommandContext c, string node)
-    {
-        c.Progress($"{node} has {StopLimit} to exit");
-        return base.Stop(c, node);
-    }
-
     /// <summary>The program is built first, so a mistake stops no node.</summary>
     private async Task Upgrade(CommandContext c, string path, CancellationToken stopped)
     {
@@ -54,10 +50,10 @@ internal sealed class AppNodePalette(
         {
             Log.Information("node restart {Node} with {Library}", node, built.Library);
             app.Replace(node, built.Library);
-            await Starter.Start(c, node, Supervisor.Restart).ConfigureAwait(false);
+            await starter.Start(c, node, Supervisor.Restart).ConfigureAwait(false);
 
             // If the next node left before this one is back, an upgrade could take the cluster's last member away.
-            await Starter.UntilUp(c, node, stopped).ConfigureAwait(false);
+            await starter.UntilUp(c, node, stopped).ConfigureAwait(false);
         }
     }
 }

@@ -1,22 +1,15 @@
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
 /// <summary><c>journal</c>: faults of an application's Akka.Persistence journal.</summary>
-internal sealed class JournalPalette(Supervisor supervisor, NodeSurvey survey, FaultPlans faults)
+internal sealed class JournalPalette(NodeSurvey survey, IFaultHost host)
 {
-    public Palette Palette => new("journal", JournalSyntax.Summary,
+    public Palette Palette => new("journal", JournalFaultCommands.Summary,
     [
-        .. JournalSyntax.All.Select(syntax => syntax.Command with { Handler = (c, stopped) => Strike(c, syntax, stopped) }),
-        JournalSyntax.Heal with
-        {
-            Handler = async (c, stopped) =>
-            {
-                await faults.Change("journal heal", plan => plan with { OfJournals = [] }, stopped).ConfigureAwait(false);
-                c.Line(JournalSyntax.Healed, Tone.Good);
-            },
-        },
+        .. new JournalFaultCommands(() => host).All,
         new Command("show", "Shows each node's writes and faults.")
         {
             Example = "journal show",
@@ -26,18 +19,8 @@ internal sealed class JournalPalette(Supervisor supervisor, NodeSurvey survey, F
                 {
                     Cell.Strong(one.Node.Name), one.Answer is { } status ? status.Journal.Commits : Cell.Dim("no answer"),
                 }));
-                c.Line($"faults: {string.Join("; ", faults.Current.OfJournals.Select(FaultWords.Of).DefaultIfEmpty("none"))}");
+                c.Line($"faults: {string.Join("; ", host.InForce.OfJournals.Select(FaultWords.Of).DefaultIfEmpty("none"))}");
             },
         },
     ]);
-
-    private async Task Strike(CommandContext c, JournalSyntax syntax, CancellationToken stopped)
-    {
-        var actions = syntax.Read(c, supervisor.Names);
-        var what = string.Join("; ", actions.Select(FaultWords.Of));
-        var (_, missing) = await faults.Change(what, plan => actions.Aggregate(plan, FaultsInForce.WithJournalFault), stopped)
-            .ConfigureAwait(false);
-        c.Line(what);
-        PartitionPalette.Tell(c, missing);
-    }
 }

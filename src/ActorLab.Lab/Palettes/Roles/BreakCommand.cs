@@ -74,15 +74,15 @@ internal sealed class BreakCommand(
         }
     }
 
-    private Task SetRules(string scenario, Seq<LinkRule> rules, CancellationToken stopped) => faults.Change(
+    private Task SetRules(string scenario, Seq<LinkRule> rules, CancellationToken stopped) => faults.Apply(
         $"rules for {scenario}",
-        plan => plan with
-        {
-            Links =
+        plan =>
+        [
+            new FaultAction.SetLinks(
             [
                 .. plan.Links.Where(rule => rule.Scenario != scenario),
                 .. rules.Select(rule => rule with { Id = faults.NextRule(plan), Scenario = scenario }),
-            ],
-        },
+            ]),
+        ],
         stopped);
 }

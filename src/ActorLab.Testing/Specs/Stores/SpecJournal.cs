@@ -25,17 +25,17 @@ internal sealed class SpecJournal : AsyncWriteJournal
 
     public override Task<long> ReadHighestSequenceNrAsync(string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
     {
-        _access.Connect();
+        _access.FaultsOf(_system).Connect();
         return Task.FromResult(_events.Of(persistenceId).HighestNumber);
     }
 
     protected override Task<IImmutableList<Exception>> WriteMessagesAsync(
         IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken) =>
-        _access.Write(_system, () => Append(messages), cancellationToken);
+        _access.FaultsOf(_system).Write("", [], () => Append(messages));
 
     protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken)
     {
-        _access.Connect();
+        _access.FaultsOf(_system).Connect();
         _events.DeleteEvents(persistenceId, toSequenceNr);
         return Task.CompletedTask;
     }

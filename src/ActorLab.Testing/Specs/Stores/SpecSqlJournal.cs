@@ -14,17 +14,17 @@ internal sealed class SpecSqlJournal(Config config) : SqlWriteJournal(config)
 
     public override Task<long> ReadHighestSequenceNrAsync(string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
     {
-        _access.Connect();
+        _access.FaultsOf(_system).Connect();
         return base.ReadHighestSequenceNrAsync(persistenceId, fromSequenceNr, cancellationToken);
     }
 
     protected override Task<IImmutableList<Exception>> WriteMessagesAsync(
         IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken) =>
-        _access.Write(_system, () => base.WriteMessagesAsync(messages, cancellationToken), cancellationToken);
+        _access.FaultsOf(_system).Write("", [], () => base.WriteMessagesAsync(messages, cancellationToken));
 
     protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken)
     {
-        _access.Connect();
+        _access.FaultsOf(_system).Connect();
         return base.DeleteMessagesToAsync(persistenceId, toSequenceNr, cancellationToken);
     }
 }

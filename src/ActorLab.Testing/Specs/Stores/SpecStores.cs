@@ -1,7 +1,10 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using ActorLab.Agent;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Lab;
+using Akka.Actor;
 using Akka.Configuration;
 using Microsoft.Data.Sqlite;
 
@@ -19,9 +22,16 @@ internal sealed class SpecStores(string folder)
 
     private readonly ConcurrentDictionary<string, SharedDatabase> _journals = [];
     private readonly Dictionary<string, string> _databases = [];
+    private FaultPlan _faults = FaultPlan.None;
 
-    /// <summary>The fault on each node's way to the journals.</summary>
-    public ConcurrentDictionary<NodeId, JournalTrouble> Troubles { get; } = [];
+    /// <summary>The faults on the nodes' ways to the journals.</summary>
+    public FaultPlan Faults => Volatile.Read(ref _faults);
+
+    /// <summary>Ends the node that has this actor system.</summary>
+    public Func<ActorSystem, Task> Exit { get; set; } = system => system.Terminate();
+
+    public void Apply(params FaultAction[] actions) =>
+        ImmutableInterlocked.Update(ref _faults, before => actions.Aggregate(before, (plan, action) => plan.After(action)!));
 
     /// <summary>The events of the journal that has this plug-in id.</summary>
     public SharedDatabase JournalOf(string plugin) => _journals.GetOrAdd(plugin, _ => new SharedDatabase());

@@ -116,20 +116,20 @@ public sealed class SupervisorTests : IDisposable
         await supervisor.Start("n1");
         await supervisor.Starve("n1", 0.05);
         Assert.True(SpinWait.SpinUntil(Stands, Limit));
-        Assert.True(supervisor["n1"] is { Life: NodeLife.Running, StarvedSince: not null });
+        Assert.True(supervisor["n1"] is { Life: NodeLife.Running, IsStarved: true });
         await supervisor.Resume("n1");
         Assert.False(Stands());
 
         await supervisor.Starve("n1", 0.05);
         await supervisor.Pause("n1");
-        Assert.True(supervisor["n1"] is { Life: NodeLife.Paused, StarvedSince: null });
+        Assert.True(supervisor["n1"] is { Life: NodeLife.Paused, IsStarved: false });
         await Assert.ThrowsAsync<CommandFailed>(() => supervisor.Starve("n1", 0.05));
 
         await supervisor.Resume("n1");
         await supervisor.Starve("n1", 0.05);
         Assert.True(await supervisor.Stop("n1"), "SIGTERM reaches it");
         await supervisor.Start("n1");
-        Assert.Null(supervisor["n1"].StarvedSince);
+        Assert.False(supervisor["n1"].IsStarved);
 
         bool Stands() => File.ReadAllText($"/proc/{supervisor["n1"].Pid}/stat").Contains(") T ", StringComparison.Ordinal);
     }

@@ -4,6 +4,7 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Live;
 
@@ -32,7 +33,7 @@ public sealed class LiveFrameTests
     public void Decisions_under_load_push_out_neither_faults_nor_elections()
     {
         var events = new LiveEvents();
-        DatedFault[] faults = [new(1, FaultDiary.Cuts, new FaultAction.Heal()), new(10, "n1", new FaultAction.Crash(new NodeId("n1")))];
+        DatedFault[] faults = [new(1, new FaultAction.Heal()), new(10, new FaultAction.Crash(new NodeId("n1")))];
         events.Add(11, "raft", "n2", Highlight.Election("leads term 2"));
         for (var at = 12; at <= 500; at++)
         {

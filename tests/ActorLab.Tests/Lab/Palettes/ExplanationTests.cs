@@ -5,6 +5,7 @@ using ActorLab.Cluster;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Tests.Raft;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 
@@ -42,10 +43,16 @@ public sealed class ExplanationTests
         const long Second = 1_000_000;
         DatedFault[] faults =
         [
-            new(10 * Second, FaultDiary.Cuts, new FaultAction.Cut(OneCut.Cuts)),
-            new(100 * Second, FaultDiary.Cuts, new FaultAction.Heal()),
+            new(10 * Second, new FaultAction.Cut(OneCut.Cuts)),
+            new(100 * Second, new FaultAction.Heal()),
         ];
-        var guess = LeaderWatch.Guess("n1", [.. faults.Where(fault => fault.At <= now * Second)], now * Second);
+        var record = new FaultRecord();
+        foreach (var fault in faults.Where(fault => fault.At <= now * Second))
+        {
+            record.Add(fault.At, fault.Action);
+        }
+
+        var guess = LeaderWatch.Guess("n1", record.All, now * Second);
         Assert.Equal($"n1 was not heard in time; {why}", guess);
     }
 

@@ -1,0 +1,119 @@
+using ActorLab.Agent;
+using ActorLab.Core;
+using ActorLab.Inspection;
+using ActorLab.Lab;
+using ActorLab.Workbench;
+using Akka.Actor;
+
+namespace ActorLab.BrowserCluster;
+
+// Applies and records faults. Nothing waits: the stage shows what follows.
+internal sealed partial class LiveCluster : IFaultHost
+{
+    public static readonly TimeSpan StopsWithin = TimeSpan.FromSeconds(30);
+
+    public FaultPlan InForce { get; private set; } = FaultPlan.None;
+
+    public FaultRecord Record { get; } = new();
+
+    /// <summary>How many rules for links have been added.</summary>
+    public int LastRule { get; private set; }
+
+    public Task<Injected> Inject(FaultRequest request, CancellationToken cancellationToken) =>
+        Task.FromResult(new Injected(Array.ConvertAll(request.Actions, Apply).FirstOrDefault()));
+
+    public LinkRule Admit(LinkRule rule)
+    {
+        AgentPlan.Require(rule);
+        return rule with { Id = $"l{++LastRule}" };
+    }
+
+    /// <returns>The <see cref="Injected.Remark"/>.</returns>
+    private string? Apply(FaultAction action)
+    {
+        if (InForce.After(action) is { } changed)
+        {
+            InForce = changed;
+            Distribute();
+            Note(action);
+            return null;
+        }
+
+        var id = (action as IOfNode)?.Node ?? throw IFaultHost.Lacks("The page", action);
+        var node = this[id.Name];
+        switch (action)
+        {
+            case FaultAction.Restart when !node.Process.IsDead:
+                return $" is {node.Life.ToWord()} already";
+            case FaultAction.Restart or FaultAction.Reboot:
+                End(node, isOrderly: false);
+                Start(node.Name);
+                Note(new FaultAction.Restart(id));
+                return " is starting";
+            case var _ when node.Process.IsDead:
+                return " is down";
+            case FaultAction.Crash:
+                End(node, isOrderly: false);
+                return null;
+            case FaultAction.Stop:
+                Apply(new FaultAction.Resume(id));
+                ShutDown(node);
+                return " is shutting down";
+            case FaultAction.Pause:
+                node.Pause();
+                Note(new FaultAction.Starve(id, Share: 1), action);
+                return null;
+            case FaultAction.Resume:
+                node.Resume();
+                Note(new FaultAction.Starve(id, Share: 1), action);
+                return null;
+            case FaultAction.Starve starve:
+                node.Starve(starve.Share);
+                Note(new FaultAction.Resume(id), action);
+                return null;
+            default:
+                throw IFaultHost.Lacks("The page", action);
+        }
+    }
+
+    private void Note(params FaultAction[] actions) => Array.ForEach(actions, action => Record.Add(Reported.Now, action));
+
+    private void ShutDown(RunningNode node)
+    {
+        Loop.After(node.Membership is null ? TimeSpan.Zero : StopsWithin, Loop.Driver, () => End(node, isOrderly: true));
+        if (node.Membership is { System: var system })
+        {
+            Loop.As(node.Process, () => CoordinatedShutdown.Get(system).Run(CoordinatedShutdown.ClrExitReason.Instance));
+        }
+    }
+
+    /// <summary>Every process ends here, also one that has left, was downed, or was killed by its journal.</summary>
+    private void End(RunningNode node, bool isOrderly)
+    {
+        if (node.Process.IsDead)
+        {
+            return;
+        }
+
+        var id = new NodeId(node.Name);
+        TakeSnapshot(node);
+        node.Process.IsDead = true;
+        InForce = InForce.WithoutCrashAtWrite(id);
+        node.Process.Transport?.Close();
+        _judges.Ended(node.Name, Reported.Now);
+        Note(isOrderly ? new FaultAction.Stop(id) : new FaultAction.Crash(id));
+    }
+
+    private void Distribute()
+    {
+        foreach (var node in Nodes)
+        {
+            var own = AgentPlan.For(node.Name, _nodes.Keys, InForce);
+            node.Process.Journal.Fault = own.Journal;
+            foreach (var link in node.Process.Links.All)
+            {
+                link.Obey(own);
+            }
+        }
+    }
+}
