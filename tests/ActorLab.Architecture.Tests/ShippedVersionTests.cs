@@ -17,6 +17,8 @@ public sealed class ShippedVersionTests
         ("ActorLab.Agent", "Akka.TestKit", "the agent uses it only in a test project that has it"),
         ("ActorLab.Playground", "Microsoft.CodeAnalysis", "only a browser compiles code, and it downloads the compiler"),
         ("ActorLab.Playground", "Microsoft.CodeAnalysis.CSharp", "the same"),
+        ("ActorLab.Applications", "Microsoft.CodeAnalysis", "lab describe loads the parser from the SDK"),
+        ("ActorLab.Applications", "Microsoft.CodeAnalysis.CSharp", "the same"),
     ];
 
     private static readonly Lazy<List<MissingReference>> MissingInTool = new(() =>

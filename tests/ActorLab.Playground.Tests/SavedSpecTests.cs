@@ -124,6 +124,23 @@ public sealed class SavedSpecTests
         Keep(page, "own3", ("kind", "own"), ("files", files), ("xunit", "3"));
     }
 
+    [Theory]
+    [InlineData("spanner", "snapshot", "SpannerCommand.ReadOnly")]
+    [InlineData("chain-replication", "write", "RegisterCommand")]
+    [InlineData("broadcasts", "send", "Send")]
+    public void The_commands_of_an_algorithm_are_public(string name, string operation, string type)
+    {
+        var form = Page.Algorithms.All.SelectMany(algorithm => algorithm.Forms).Single(known => known.Name == name);
+        var nodes = NodeId.Range(3);
+        var palettes = new SimulatedCommands(form, nodes).Palettes;
+        var kind = form.Operations.Single(known => known.Name == operation);
+        var given = Commands.Parse(palettes.Find(name, kind.Name).Command.Example, palettes, nodes).Given;
+
+        var command = kind.Build(OperationSyntax.Arguments(kind, given).ToMap(pair => pair.Key, pair => pair.Value));
+
+        Assert.StartsWith($"new {type}(", new Literals(node => node.Name).Of(command), StringComparison.Ordinal);
+    }
+
     private static Page ReadAtDeposedLeader(Page page)
     {
         var old = LeaderOf(Do(page, "raft put colour blue"));

@@ -41,4 +41,4 @@ internal abstract record BroadcastMessage
 }
 
 /// <summary>A user's command.</summary>
-internal sealed record Send(string Text);
+public sealed record Send(string Text);

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Algorithms.Register;
 
 /// <summary>What a user asks for: a write, or a read if there is no value.</summary>
-internal sealed record RegisterCommand(string? Value)
+public sealed record RegisterCommand(string? Value)
 {
     public override string ToString() => Value is null ? "read" : $"write {Value}";
 }

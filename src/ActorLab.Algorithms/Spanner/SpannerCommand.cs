@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Algorithms.Spanner;
 
 /// <summary>What users ask of a node.</summary>
-internal abstract record SpannerCommand
+public abstract record SpannerCommand
 {
     /// <summary>A transaction that only reads needs neither locks nor votes.</summary>
     public static SpannerCommand For(TxCommand command) => command switch

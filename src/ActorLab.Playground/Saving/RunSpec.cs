@@ -30,15 +30,19 @@ internal static class RunSpec
         var xunit = XunitIn(request);
         if (kind == CodeKind.Own)
         {
-            played = played with { Catalogue = SpecSources.OwnAlgorithms, Namespace = "Specs" };
+            played = played with { Catalogue = SpecSources.OwnAlgorithms, Namespace = "Specs", SeesInternals = true };
             return ToJson(played.ToSpec(xunit), SpecSources.OfProgram(files, xunit));
         }
 
         var holder = Type.GetType(holders.Text(run.Setup.Name.Split(':')[0]), throwOnError: true)!;
-        var edited = kind is null ? null : holder.Namespace + SpecSources.Edited;
-        played = played with { Holder = Holders.PropertyOf(holder), Namespace = edited };
-        var sources = edited is null ? [] : SpecSources.OfClassic(files, request.List("changed").Texts("A path"), edited);
-        return ToJson(played.ToSpec(xunit), sources);
+        played = played with { Holder = Holders.PropertyOf(holder) };
+        if (kind is null)
+        {
+            return ToJson(played.ToSpec(xunit), []);
+        }
+
+        played = played with { Catalogue = SpecSources.EditedAlgorithms, Namespace = holder.Namespace + SpecSources.Edited };
+        return ToJson(played.ToSpec(xunit), SpecSources.OfClassic(files, request.List("changed").Texts("A path"), holder));
     }
 
     public static XunitVersion XunitIn(JsonNode request) => XunitVersion.Of(request.TextOrNull("xunit"));

@@ -4,11 +4,16 @@ namespace ActorLab.Playground;
 internal static class SpecSources
 {
     public const string Edited = ".Edited";
+    public const string EditedAlgorithms = "EditedCode.Algorithms";
     public const string OwnAlgorithms = "Lab.Algorithms";
 
-    /// <summary>The changed files and their users move into an inner namespace, where they hide the packaged types.</summary>
-    public static Dictionary<string, string> OfClassic(Dictionary<string, string> files, List<string> changed, string into)
+    /// <summary>
+    /// The changed files and their users move into an inner namespace, where they hide the packaged types. They are a library of their
+    /// own, because they use the lab's internal types, which the spec does not.
+    /// </summary>
+    public static Dictionary<string, string> OfClassic(Dictionary<string, string> files, List<string> changed, Type holder)
     {
+        var into = holder.Namespace + Edited;
         var moved = new Dependents().Of(files, changed);
         var types = moved.SelectMany(path => Dependents.TypesOf(files[path])).ToHashSet();
         var qualifier = $" {into.Split('.')[^2]}."; // as in Raft.Snapshot, where a member hides the type
@@ -16,6 +21,7 @@ internal static class SpecSources
         {
             ["namespace", var own] when own + Edited == into => $"namespace {into};",
             ["namespace", var other] => $"using {other};\n\nnamespace {into};",
+            ["using", "Timer", "=", _] => "", // It is global here.
             ["using", .., var name] words when words.Length > 2 && name.Split('.') is ["ActorLab", _, _, var type, ..] parts
                 && types.Contains(type) => line.Replace(string.Join('.', parts[..3]), into, StringComparison.Ordinal),
             _ when line.Contains(qualifier, StringComparison.Ordinal) =>
@@ -27,6 +33,30 @@ internal static class SpecSources
             global using EditorBrowsableAttribute = System.ComponentModel.EditorBrowsableAttribute;
             global using EditorBrowsableState = System.ComponentModel.EditorBrowsableState;
             global using Timer = ActorLab.Core.Timer;
+
+            """;
+        sources["EditedCode.cs"] = $$"""
+            namespace {{into}};
+
+            public static class EditedCode
+            {
+                public static ActorLab.Core.Algorithm[] Algorithms => [{{holder.Name}}.{{Holders.PropertyOf(holder)!.Name}}];
+            }
+
+            """;
+        sources[SavedSpec.EditedProject] = $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <!-- Your copy of the lab's code. Under this file's name, it sees the same internal types as the original. -->
+              <PropertyGroup>
+                <TargetFramework>net10.0</TargetFramework>
+                <ImplicitUsings>enable</ImplicitUsings>
+                <Nullable>annotations</Nullable>
+                <ManagePackageVersionsCentrally>false</ManagePackageVersionsCentrally>
+              </PropertyGroup>
+              <ItemGroup>
+                <PackageReference Include="ActorLab" Version="{SavedSpec.PackageVersion}" />
+              </ItemGroup>
+            </Project>
 
             """;
         return sources;

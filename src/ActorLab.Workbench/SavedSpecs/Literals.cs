@@ -15,8 +15,8 @@ internal sealed class Literals(Func<NodeId, string> nodeOf)
     /// <summary>Whether the spec is compiled together with the algorithm, and so can name its internal types.</summary>
     public bool SeesInternals { get; init; }
 
-    /// <summary>Whether it has named an internal type of the lab, which only <see cref="SavedSpec.Assembly"/> sees.</summary>
-    public bool NeedsFriendship { get; private set; }
+    /// <summary>Whether the spec is in the namespace of a reader's code, whose types hide those of the packages.</summary>
+    public bool SharesNamespace { get; init; }
 
     public static string Quote(string text) => $"\"{Printable(text.Replace("\\", "\\\\").Replace("\"", "\\\""))}\"";
 
@@ -24,7 +24,7 @@ internal sealed class Literals(Func<NodeId, string> nodeOf)
     public static string Printable(string text) =>
         string.Concat(text.Select(letter => letter is >= ' ' and <= '~' ? $"{letter}" : $"\\u{(int)letter:x4}"));
 
-    /// <summary>Whether the spec can name a type in a project of any name.</summary>
+    /// <summary>Whether the spec can name a type.</summary>
     public bool CanName(Type type) => IsPlain(type) && (type.IsVisible || SeesInternals);
 
     /// <exception cref="NotSupportedException">The spec cannot construct it. The message says why.</exception>
@@ -47,13 +47,7 @@ internal sealed class Literals(Func<NodeId, string> nodeOf)
     {
         if (!CanName(type))
         {
-            var friends = type.Assembly.GetCustomAttributes<InternalsVisibleToAttribute>().Select(friend => friend.AssemblyName);
-            if (!IsPlain(type) || !friends.Contains(SavedSpec.Assembly))
-            {
-                throw new NotSupportedException($"{type.Name} is generic or not public");
-            }
-
-            NeedsFriendship = true;
+            throw new NotSupportedException($"{type.Name} is generic or not public");
         }
 
         if (type.DeclaringType is { } outer)
@@ -61,7 +55,7 @@ internal sealed class Literals(Func<NodeId, string> nodeOf)
             return $"{NameOf(outer)}.{type.Name}";
         }
 
-        if (typeof(NodeId).Assembly.GetType($"ActorLab.Core.{type.Name}") is { } namesake && namesake != type && !SeesInternals)
+        if (typeof(NodeId).Assembly.GetType($"ActorLab.Core.{type.Name}") is { } namesake && namesake != type && !SharesNamespace)
         {
             return type.FullName!;
         }

@@ -22,6 +22,9 @@ internal sealed record PlayedRoles(
     /// <summary>The namespace that the spec shares with edited code; null if it tests a compiled algorithm.</summary>
     public string? Namespace { get; init; }
 
+    /// <inheritdoc cref="Literals.SeesInternals"/>
+    public bool SeesInternals { get; init; }
+
     /// <summary>How many nodes the lab had.</summary>
     public int Nodes { get; init; }
 
@@ -55,7 +58,7 @@ internal sealed record PlayedRoles(
         }
 
         var script = new SpecScript(Subject.Nodes.IsEmpty ? NodeId.Range(Nodes) : Subject.Nodes);
-        var literals = new Literals(script.Name) { SeesInternals = Namespace is not null };
+        var literals = new Literals(script.Name) { SharesNamespace = Namespace is not null, SeesInternals = SeesInternals };
         new RoleSteps(this, script, literals).Write(asserted);
 
         var words = Subject.Form.Name.Split(':', '-').SkipWhile(word => word is "check" or "mutant").Where(word => word != "");
@@ -74,8 +77,7 @@ internal sealed record PlayedRoles(
             }
             """;
         var scope = Namespace is null ? "" : $"namespace {Namespace};\n\n";
-        var remark = literals.NeedsFriendship ? $"// For its internal commands, name the assembly {SavedSpec.Assembly}.\n" : "";
-        return SavedSpec.Of(name, script, Broken, literals.Namespaces, scope + remark + declaration, xunit);
+        return SavedSpec.Of(name, script, Broken, literals.Namespaces, scope + declaration, xunit);
     }
 
     private string OptionsWith(Literals literals)

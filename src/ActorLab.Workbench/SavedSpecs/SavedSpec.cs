@@ -7,8 +7,10 @@ namespace ActorLab.Lab;
 /// <param name="Xunit">What it is written for.</param>
 internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut, XunitVersion Xunit)
 {
-    /// <summary>The name of its project's assembly.</summary>
-    public const string Assembly = "ActorLab.Edited";
+    /// <summary>Among the sources, the project of an edited copy of one of the lab's algorithms.</summary>
+    public const string EditedProject = "ActorLab.Edited.csproj";
+
+    public static string PackageVersion => typeof(SavedSpec).Assembly.GetName().Version!.ToString(3);
 
     /// <summary>Puts a spec's file together.</summary>
     /// <param name="name">The name of its class.</param>
@@ -40,6 +42,11 @@ internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut,
     {
         var files = sources.ToDictionary(source => $"src/{source.Key}", source => source.Value);
         var reference = library is null ? "" : $"\n    <Reference Include=\"{System.Security.SecurityElement.Escape(library)}\" />";
+        if (sources.ContainsKey(EditedProject))
+        {
+            reference += $"\n    <Compile Remove=\"src/**\" />\n    <ProjectReference Include=\"src/{EditedProject}\" />";
+        }
+
         files[$"{Name}.cs"] = Text;
         files[$"{Name}.csproj"] = $"""
             <Project Sdk="Microsoft.NET.Sdk">
@@ -49,15 +56,13 @@ internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut,
                 <ImplicitUsings>enable</ImplicitUsings>
                 <Nullable>annotations</Nullable>
                 <ManagePackageVersionsCentrally>false</ManagePackageVersionsCentrally>
-                <!-- An assembly of this name sees the internal types of the lab's algorithms. -->
-                <AssemblyName>{Assembly}</AssemblyName>
                 <!-- xunit 3 generates code in this namespace, which must not have the name of the spec's class. -->
-                <RootNamespace>{Assembly}</RootNamespace>
+                <RootNamespace>Specs</RootNamespace>
                 <!-- A program of your own brings a second entry point. -->
                 <NoWarn>CS7022</NoWarn>
               </PropertyGroup>
               <ItemGroup>
-                <PackageReference Include="{Xunit.Kit}" Version="{typeof(SavedSpec).Assembly.GetName().Version!.ToString(3)}" />
+                <PackageReference Include="{Xunit.Kit}" Version="{PackageVersion}" />
                 <PackageReference Include="Microsoft.NET.Test.Sdk" Version="18.11.0" />
                 <PackageReference Include="{Xunit.Package}" Version="{Xunit.PackageVersion}" />
                 <PackageReference Include="xunit.runner.visualstudio" Version="3.1.5" />{reference}
