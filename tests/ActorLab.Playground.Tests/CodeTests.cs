@@ -153,7 +153,7 @@ public sealed class CodeTests
     {
         var files = new JsonObject { ["Solution.cs"] = SourcesOf("mutex.exercise.json").Text("Solution.cs") };
         Assert.False(Running("exercise", files, task: "mutex").Ask("grade", ("part", 0))["holds"]!.GetValue<bool>());
-        files["Solution.cs"] = File.ReadAllText(Path.Combine(Repository.Root, "tests", "solutions", "mutex.cs"));
+        files["Solution.cs"] = File.ReadAllText(Path.Combine(Repository.Root, "tests", "fixtures", "solutions", "mutex.cs"));
         Assert.True(Running("exercise", files, task: "mutex").Ask("grade", ("part", 0)).Flag("holds"));
     }
 

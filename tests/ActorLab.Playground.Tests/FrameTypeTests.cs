@@ -44,7 +44,7 @@ public sealed class FrameTypeTests
         Assert.Distinct(_records.Select(record => record.Name));
 
         text += " */\n\nexport {};\n";
-        var path = Path.Combine(Repository.Root, "src", "Web", "run", "frames.js");
+        var path = Path.Combine(Repository.Root, "src", "Browser", "Web", "run", "frames.js");
         if (Environment.GetEnvironmentVariable("ACTORLAB_REWRITE") == "1")
         {
             File.WriteAllText(path, text);

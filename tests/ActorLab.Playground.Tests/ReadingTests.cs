@@ -40,7 +40,7 @@ public sealed class ReadingTests
     [InlineData("`#lesson/cap` and `#if`", "href", "#lesson/cap")]
     [InlineData("[a](https://example.org/a.md) [b](javascript:go)", "href", "https://example.org/a.md")]
     [InlineData("[a](../learn/mutants.md#b)", "manual", "learn/mutants.html#b")]
-    [InlineData("[a](../../src/Web)", "manual", "repository/src/Web/index.html")]
+    [InlineData("[a](../../src/Browser/Web)", "manual", "repository/src/Browser/Web/index.html")]
     [InlineData("[a](../../global.json)", "manual", "repository/global.json.txt")]
     [InlineData("## Dijkstra's `second` condition?", "data-anchor", "dijkstras-second-condition")]
     public void Links_and_headings_get_the_addresses_of_the_site(string markdown, string attribute, string value) =>

@@ -44,7 +44,7 @@ await page.goto(address);
 // The site has only a bundle, so a second page draws with the modules themselves.
 const easel = await browser.newPage();
 await easel.route("**/sources/**", route =>
-  route.fulfill({ path: fileURLToPath(new URL(`../../src/Web/${route.request().url().split("/sources/")[1]}`, folder)) }));
+  route.fulfill({ path: fileURLToPath(new URL(`../../src/Browser/Web/${route.request().url().split("/sources/")[1]}`, folder)) }));
 await easel.goto(`${address}figures.json`);
 for (const [name, { shows: titles, valency }] of Object.entries(JSON.parse(readFileSync(new URL("figures.json", folder), "utf8")))) {
   await page.goto(`${address}#`);

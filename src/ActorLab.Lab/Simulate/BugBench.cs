@@ -11,7 +11,7 @@ namespace ActorLab.Lab;
 internal static class BugBench
 {
     private static readonly Argument<string[]> Names = new("name") { Description = "Which bugs; by default all" };
-    private static readonly Option<string> List = Switches.Text("--list", "The list of bugs", "FILE", "tests/Bugs/yardstick.json");
+    private static readonly Option<string> List = Switches.Text("--list", "The list of bugs", "FILE", "tests/fixtures/Bugs/yardstick.json");
     private static readonly Option<string> For = Switches.Text("--for", "How long to search for each", "TIME", "10m");
     private static readonly Option<int> Threads = RunSwitches.Threads("How many workers");
 

@@ -31,7 +31,7 @@ internal static class ActorSources
         var sources = new JsonObject();
         foreach (var name in new[] { application.Text("name"), application.TextOrNull("basedOn") }.OfType<string>())
         {
-            var folder = inputs.InRepository(name == "bank" ? "src/ActorLab.Bank" : $"{Examples}/{name}");
+            var folder = inputs.InRepository(name == "bank" ? "src/Applications/ActorLab.Bank" : $"{Examples}/{name}");
             foreach (var file in Directory.GetFiles(folder, "*.cs").Order().Where(file => !NotEditable.Contains(Path.GetFileName(file))))
             {
                 sources.TryAdd(Path.GetFileName(file), File.ReadAllText(file).ReplaceLineEndings("\n"));

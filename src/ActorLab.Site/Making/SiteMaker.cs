@@ -21,7 +21,7 @@ internal static class SiteMaker
     public static StaticSite Make(Inputs inputs, bool isPublished)
     {
         var site = new StaticSite();
-        AddPage(site, path => File.ReadAllText(inputs.InRepository($"src/Web/{path}")));
+        AddPage(site, path => File.ReadAllText(inputs.InRepository($"src/Browser/Web/{path}")));
         foreach (var (pattern, name) in EditorFiles)
         {
             var file = Directory.GetFiles(inputs.Editor, pattern, SearchOption.AllDirectories).Single();

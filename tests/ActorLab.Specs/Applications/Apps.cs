@@ -12,17 +12,17 @@ internal static class Apps
 
     public static string Shop => Path.Combine(Root, "docs/examples/Shop", Built, "Shop.dll");
 
-    public static string Plain => Path.Combine(Root, "tests/PlainApp", Built, "PlainApp.dll");
+    public static string Plain => Path.Combine(Root, "tests/fixtures/PlainApp", Built, "PlainApp.dll");
 
-    public static string Stores => Path.Combine(Root, "tests/StoreApp", Built, "StoreApp.dll");
+    public static string Stores => Path.Combine(Root, "tests/fixtures/StoreApp", Built, "StoreApp.dll");
 
-    public static string Stories => Path.Combine(Root, "tests/StoryApp", Built, "StoryApp.dll");
+    public static string Stories => Path.Combine(Root, "tests/fixtures/StoryApp", Built, "StoryApp.dll");
 
-    public static string LocalActors => Path.Combine(Root, "tests/LocalActors", Built, "LocalActors.dll");
+    public static string LocalActors => Path.Combine(Root, "tests/fixtures/LocalActors", Built, "LocalActors.dll");
 
-    public static string Reality => Path.Combine(Root, "tests/Reality", Built, "Reality.dll");
+    public static string Reality => Path.Combine(Root, "tests/fixtures/Reality", Built, "Reality.dll");
 
-    public static string ProgramNodes => Path.Combine(Root, "tests/ProgramNodes", Built, "ProgramNodes");
+    public static string ProgramNodes => Path.Combine(Root, "tests/fixtures/ProgramNodes", Built, "ProgramNodes");
 
     /// <summary>Something that the lab builds itself.</summary>
     public static string Source(string name) => Path.Combine(Root, "tests", name);

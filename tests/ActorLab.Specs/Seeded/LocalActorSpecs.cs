@@ -3,7 +3,7 @@ using ActorLab.Specs.Applications;
 
 namespace ActorLab.Specs.Seeded;
 
-/// <summary><c>lab simulate --test</c>, with the methods of <c>tests/LocalActors</c>.</summary>
+/// <summary><c>lab simulate --test</c>, with the methods of <c>tests/fixtures/LocalActors</c>.</summary>
 [Trait("Tier", "CI")]
 public sealed class LocalActorSpecs : IDisposable
 {

@@ -3,7 +3,7 @@ using ActorLab.Specs.Applications;
 
 namespace ActorLab.Specs.Seeded;
 
-/// <summary>The programs of <c>tests/Reality</c> run by <c>dotnet</c> and from seeds, and must observe the same.</summary>
+/// <summary>The programs of <c>tests/fixtures/Reality</c> run by <c>dotnet</c> and from seeds, and must observe the same.</summary>
 [Trait("Tier", "CI")]
 public sealed class RealitySpecs : IDisposable
 {

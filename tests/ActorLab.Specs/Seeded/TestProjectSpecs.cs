@@ -4,7 +4,7 @@ using ActorLab.Specs.Applications;
 
 namespace ActorLab.Specs.Seeded;
 
-/// <summary><c>lab simulate --tests</c>, with the projects of <c>tests/Suites</c>.</summary>
+/// <summary><c>lab simulate --tests</c>, with the projects of <c>tests/fixtures/Suites</c>.</summary>
 [Trait("Tier", "Weekly")]
 public sealed class TestProjectSpecs : IDisposable
 {

@@ -4,14 +4,14 @@ using ActorLab.Tests.Architecture;
 
 namespace ActorLab.Tests.Programs;
 
-/// <summary>The nodes of tests/ProgramNodes.</summary>
+/// <summary>The nodes of tests/fixtures/ProgramNodes.</summary>
 internal static class TestNodes
 {
     public static UserProgram Of(string workload, string variant = "")
     {
         var output = Path.GetRelativePath(Path.Combine(Repository.Root, "tests", "ActorLab.Tests"), AppContext.BaseDirectory);
         var name = OperatingSystem.IsWindows() ? "ProgramNodes.exe" : "ProgramNodes";
-        var path = Path.Combine(Repository.Root, "tests", "ProgramNodes", output, name);
+        var path = Path.Combine(Repository.Root, "tests", "fixtures", "ProgramNodes", output, name);
         return UserProgram.Of(path, variant is "" ? [workload] : [workload, variant]);
     }
 

@@ -1,6 +1,6 @@
 namespace ActorLab.Tests.Lab;
 
-/// <summary>A wrong solution: the reference solution in <c>tests/solutions</c>, with one piece of its text replaced.</summary>
+/// <summary>A wrong solution: the reference solution in <c>tests/fixtures/solutions</c>, with one piece of its text replaced.</summary>
 /// <param name="Task">Whose solution.</param>
 /// <param name="Name">What is wrong.</param>
 /// <param name="Breaks">The property that must catch it.</param>

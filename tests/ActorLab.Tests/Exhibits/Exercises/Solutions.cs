@@ -23,7 +23,7 @@ internal static class Solutions
 
     /// <summary>The tasks that have a second correct solution, of another design.</summary>
     public static IEnumerable<string> TasksWithAlternative => Directory
-        .EnumerateFiles(Path.Combine(Repository.Root, "tests", "solutions", "alternative"), "*.cs")
+        .EnumerateFiles(Path.Combine(Repository.Root, "tests", "fixtures", "solutions", "alternative"), "*.cs")
         .Select(file => Path.GetFileNameWithoutExtension(file));
 
     public static string TemplateOf(string task) =>
@@ -34,8 +34,8 @@ internal static class Solutions
 
     public static string ReferenceOf(string task) => Read($"{task}.cs");
 
-    /// <summary>The text of a file in <c>tests/solutions</c>.</summary>
-    public static string Read(string file) => File.ReadAllText(Path.Combine(Repository.Root, "tests", "solutions", file));
+    /// <summary>The text of a file in <c>tests/fixtures/solutions</c>.</summary>
+    public static string Read(string file) => File.ReadAllText(Path.Combine(Repository.Root, "tests", "fixtures", "solutions", file));
 
     private static Assembly Compile()
     {

@@ -64,7 +64,7 @@ public sealed class LiveHostTests
         var names = new Regex($@"\b({string.Join('|', Classics.All.Select(algorithm => algorithm.Name))})\b", RegexOptions.IgnoreCase);
         string[] folders = ["base", "figure", "live", "run", "stage"];
         Assert.All(
-            folders.SelectMany(folder => Directory.GetFiles(Path.Combine(Repository.Root, "src", "Web", folder))),
+            folders.SelectMany(folder => Directory.GetFiles(Path.Combine(Repository.Root, "src", "Browser", "Web", folder))),
             file => Assert.DoesNotMatch(names, File.ReadAllText(file)));
     }
 
