@@ -1,6 +1,6 @@
 // The reference of the public API. PublicAPI.*.txt say what is public, and the build's XML documentation says what it means.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { DOMParser } from "@xmldom/xmldom";
 import { escaped } from "./pages.mjs";
 
@@ -47,14 +47,16 @@ function readProjects(src) {
   const lines = [];
   /** @type {Comments} */
   const comments = new Map();
-  for (const project of readdirSync(src).filter((name) => existsSync(join(src, name, "PublicAPI.Shipped.txt")))) {
+  const folders = readdirSync(src, { withFileTypes: true }).filter((entry) => entry.isDirectory())
+    .flatMap(({ name }) => [name, ...readdirSync(join(src, name)).map((inner) => join(name, inner))]);
+  for (const project of folders.filter((name) => existsSync(join(src, name, "PublicAPI.Shipped.txt")))) {
     const read = (/** @type {string} */ name) => readFileSync(join(src, project, name), "utf8");
     const listed = `${read("PublicAPI.Shipped.txt")}\n${read("PublicAPI.Unshipped.txt")}`.split(/\r?\n/);
     const all = new Set(listed);
     const current = listed.filter((line) => /^[~\w]/.test(line) && !line.includes("(forwarded") && !all.has(`*REMOVED*${line}`));
     if (current.length === 0) continue;
     lines.push(...current);
-    const assembly = read(`${project}.csproj`).match(/<AssemblyName>(.*?)</)?.[1] ?? project;
+    const assembly = read(`${basename(project)}.csproj`).match(/<AssemblyName>(.*?)</)?.[1] ?? basename(project);
     const xml = new DOMParser().parseFromString(read(`bin/Debug/net10.0/${assembly}.xml`), "text/xml");
     for (const member of xml.getElementsByTagName("member")) {
       const key = (member.getAttribute("name") ?? "").slice(2).replace(/(``|\().*/, "");

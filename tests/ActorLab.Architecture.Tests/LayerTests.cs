@@ -122,7 +122,7 @@ public sealed class LayerTests
     public void The_picture_of_the_architecture_has_every_project()
     {
         var picture = File.ReadAllText(Path.Combine(Repository.Root, "docs", "internals", "architecture.svg"));
-        var projects = Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "ActorLab.*");
+        var projects = Repository.Projects.Values;
         Assert.All(projects, folder => Assert.Contains($">{Path.GetExtension(folder)[1..]}<", picture, StringComparison.Ordinal));
     }
 

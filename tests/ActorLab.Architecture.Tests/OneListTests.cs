@@ -14,7 +14,7 @@ public sealed partial class OneListTests
     [InlineData("ActorLab.Lab")]
     public void Only_the_list_names_algorithms(string project)
     {
-        var lab = Path.Combine(Repository.Root, "src", project);
+        var lab = Repository.Projects[project];
         var strays =
             from file in Directory.EnumerateFiles(lab, "*.cs", SearchOption.AllDirectories)
             let name = Path.GetRelativePath(lab, file).Replace('\\', '/')

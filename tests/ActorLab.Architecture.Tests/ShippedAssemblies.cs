@@ -26,7 +26,7 @@ internal sealed class ShippedAssemblies : IAssemblyResolver
         }
 
         var built = new DirectoryInfo(AppContext.BaseDirectory);
-        foreach (var folder in projects.Select(project => Path.Combine(Repository.Root, "src", project)))
+        foreach (var folder in projects.Select(project => Repository.Projects[project]))
         {
             var ours = Directory.GetFiles(Path.Combine(folder, "bin", built.Parent!.Name, built.Name), "*.dll");
             foreach (var file in ours.Concat(FilesOfPackages(folder)))

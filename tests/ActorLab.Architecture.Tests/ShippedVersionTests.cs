@@ -57,7 +57,7 @@ public sealed class ShippedVersionTests
     [InlineData("Packages/Library/Library.Package.csproj")]
     [InlineData("Packages/Testing/Testing.Package.csproj")]
     [InlineData("Packages/Testing.Xunit3/Testing.Xunit3.Package.csproj")]
-    [InlineData("ActorLab.Cluster/ActorLab.Cluster.csproj")]
+    [InlineData("Cluster/ActorLab.Cluster/ActorLab.Cluster.csproj")]
     public async Task What_users_refer_to_does_not_raise_a_version_that_lacks_members(string project)
     {
         string[] arguments = ["msbuild", Path.Combine(Repository.Root, "src", project), "-getItem:PackageReference"];

@@ -5,11 +5,9 @@ namespace ActorLab.Tests.Architecture;
 /// <summary>A project in a folder of <c>src</c>.</summary>
 internal sealed record SourceProject(string Folder, string Assembly)
 {
-    private static readonly string Src = Path.Combine(Repository.Root, "src");
-
     public static IReadOnlyList<SourceProject> All { get; } =
     [
-        .. from folder in Directory.GetDirectories(Src)
+        .. from folder in Repository.Projects.Values
            from file in Directory.GetFiles(folder, "*.csproj")
            let assembly = XDocument.Load(file).Descendants("AssemblyName").FirstOrDefault()?.Value
            select new SourceProject(Path.GetFileName(folder), assembly ?? Path.GetFileNameWithoutExtension(file)),
@@ -17,8 +15,8 @@ internal sealed record SourceProject(string Folder, string Assembly)
 
     /// <summary>Its C# files, with paths such as <c>project/folder/name.cs</c>.</summary>
     public IEnumerable<(string Path, string Text)> Files() =>
-        from file in Directory.EnumerateFiles(Path.Combine(Src, Folder), "*.cs", SearchOption.AllDirectories)
-        let name = Path.GetRelativePath(Src, file).Replace('\\', '/')
+        from file in Directory.EnumerateFiles(Repository.Projects[Folder], "*.cs", SearchOption.AllDirectories)
+        let name = Path.GetRelativePath(Path.GetDirectoryName(Repository.Projects[Folder])!, file).Replace('\\', '/')
         where name.Split('/')[1] is not ("bin" or "obj")
         select (name, File.ReadAllText(file));
 }

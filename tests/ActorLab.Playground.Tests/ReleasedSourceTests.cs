@@ -14,7 +14,8 @@ public sealed class ReleasedSourceTests
     [Fact]
     public void Every_file_that_the_released_editor_offered_still_compiles()
     {
-        var changed = Git("diff", "--name-only", "--diff-filter=M", Release, "--", "src").Split('\n');
+        var changed = Git("diff", "--name-status", "-M", "-l0", "--diff-filter=MR", Release, "--", "src").TrimEnd().Split('\n')
+            .Select(line => line.Split('\t')).Where(columns => columns[0] != "R100").Select(columns => columns[1]).ToList();
         var models = BuiltSite.Json("gallery.json").List("models").Select(model => $"{model!.Text("name")}.model");
         var page = new Page();
 

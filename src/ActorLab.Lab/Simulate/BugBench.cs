@@ -10,8 +10,12 @@ namespace ActorLab.Lab;
 /// <summary><c>lab bench bugs</c>: how long the plain search takes to find each of a list of real bugs.</summary>
 internal static class BugBench
 {
+    /// <summary>Scripts may name this path. Unless there is such a file, it means the list of the clone.</summary>
+    private const string ReleasedList = "tests/Bugs/yardstick.json";
+    private const string ListOfClone = "tests/fixtures/Bugs/yardstick.json";
+
     private static readonly Argument<string[]> Names = new("name") { Description = "Which bugs; by default all" };
-    private static readonly Option<string> List = Switches.Text("--list", "The list of bugs", "FILE", "tests/fixtures/Bugs/yardstick.json");
+    private static readonly Option<string> List = Switches.Text("--list", "The list of bugs", "FILE", ReleasedList);
     private static readonly Option<string> For = Switches.Text("--for", "How long to search for each", "TIME", "10m");
     private static readonly Option<int> Threads = RunSwitches.Threads("How many workers");
 
@@ -30,7 +34,8 @@ internal static class BugBench
 
     private static async Task<int> Run(ParseResult parsed)
     {
-        var bugs = KnownBug.Read(parsed.GetRequiredValue(List), parsed.GetValue(Names) ?? []);
+        var list = parsed.GetRequiredValue(List);
+        var bugs = KnownBug.Read(list == ReleasedList && !File.Exists(list) ? ListOfClone : list, parsed.GetValue(Names) ?? []);
         var limit = parsed.Time(For);
         var renderer = Renderers.For(PbmIo.OfProcess(), json: false);
         var view = new SearchView(renderer, isTerminal: false) { ShowsSum = false };

@@ -162,5 +162,5 @@ internal sealed class Gallery(Inputs inputs, StaticSite site, AlgorithmSet algor
         return new JsonObject { ["name"] = name, ["summary"] = summary };
     }
 
-    private string ProjectOf(Assembly assembly) => inputs.InRepository($"src/{assembly.GetName().Name}");
+    private string ProjectOf(Assembly assembly) => inputs.ProjectOf(assembly.GetName().Name!);
 }

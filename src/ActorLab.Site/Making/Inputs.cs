@@ -40,7 +40,11 @@ internal sealed class Inputs
 
     /// <summary>Where the portable form of an assembly is.</summary>
     public string PathOf(string assembly) =>
-        _assemblies.GetValueOrDefault(assembly) ?? InRepository($"src/{assembly}/obj/{_values["built"].First()}/{assembly}.dll");
+        _assemblies.GetValueOrDefault(assembly) ?? Path.Combine(ProjectOf(assembly), "obj", _values["built"].First(), $"{assembly}.dll");
+
+    /// <summary>The folder of one of the lab's own assemblies, in <c>src</c> or on one of its floors.</summary>
+    public string ProjectOf(string assembly) => Directory.GetDirectories(InRepository("src")).Append(InRepository("src"))
+        .Select(floor => Path.Combine(floor, assembly)).First(folder => File.Exists(Path.Combine(folder, $"{assembly}.csproj")));
 
     public byte[] Read(string assembly) => File.ReadAllBytes(PathOf(assembly));
 

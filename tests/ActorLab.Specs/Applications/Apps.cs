@@ -25,7 +25,7 @@ internal static class Apps
     public static string ProgramNodes => Path.Combine(Root, "tests/fixtures/ProgramNodes", Built, "ProgramNodes");
 
     /// <summary>Something that the lab builds itself.</summary>
-    public static string Source(string name) => Path.Combine(Root, "tests", name);
+    public static string Source(string name) => Path.Combine(Root, "tests", "fixtures", name);
 
     public static string Example(string name) => Path.Combine(Root, "docs/examples", name);
 

@@ -27,7 +27,7 @@ public sealed class SimulatedMachineSpecs : IDisposable
         Assert.Contains("simulation-worker", calls, StringComparison.Ordinal);
         Assert.DoesNotContain("AF_INET", calls, StringComparison.Ordinal);
         Assert.Empty(
-            Directory.GetFiles(Path.GetFullPath("../../../../WebNodes", AppContext.BaseDirectory), "*.db*", SearchOption.AllDirectories));
+            Directory.GetFiles(Path.GetFullPath("../../../../fixtures/WebNodes", AppContext.BaseDirectory), "*.db*", SearchOption.AllDirectories));
     }
 
     [Fact]

@@ -15,8 +15,8 @@ public sealed class AppInputTests
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     [Theory]
-    [InlineData("src/Browser/Web", "src/Browser/Web", null, null, "")]
-    [InlineData("src/Browser/Web:2:front,api", "src/Browser/Web", null, 2, "front api")]
+    [InlineData("src/Web", "src/Web", null, null, "")]
+    [InlineData("src/Web:2:front,api", "src/Web", null, 2, "front api")]
     [InlineData(@"C:\shop\Web.csproj:3", @"C:\shop\Web.csproj", null, 3, "")]
     [InlineData("tests.dll#Shop.Tests+Views", "tests.dll", "Shop.Tests+Views", null, "")]
     public void An_app_is_a_path_with_a_type_a_count_and_roles(string text, string path, string? type, int? count, string roles)

@@ -24,7 +24,7 @@ public sealed partial class ReleasedSurfaceTests
             "ActorLab.PetabridgeCmd", "ActorLab.Playground", "ActorLab.Site", "ActorLab.BrowserCluster", "ActorLab.Bank",
             "ActorLab.BankNode",
         ];
-        var projects = Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "ActorLab.*")
+        var projects = Repository.Projects.Values
             .Where(project => !withoutApi.Contains(Path.GetFileName(project)))
             .Where(project => Path.GetFileName(project) != "ActorLab.Testing.Xunit3"); // it has the source of ActorLab.Testing
         string[] allInternal = ["ActorLab.Applications", "ActorLab.Inspection", "ActorLab.Programs", "ActorLab.Seeded"];
