@@ -179,7 +179,8 @@ internal sealed class LabInspector(
     {
         (NodeLife.Paused, _) => NodeState.Paused,
         (NodeLife.Running, { Failures: 0 }) when _watch.CursorOf(info.Name) == 0 => NodeState.Running, // the first question is still open
-        (NodeLife.Running, { AnsweredQuestionAt: 0 }) when DateTimeOffset.Now - info.Started < TimeSpan.FromMinutes(1) => NodeState.Starting,
+        (NodeLife.Running, { AnsweredQuestionAt: 0 }) when DateTimeOffset.Now - info.Started < TimeSpan.FromMinutes(1) =>
+            NodeState.Starting,
         (NodeLife.Running, { AnsweredQuestionAt: > 0, Failures: 0 }) => NodeState.Running,
         (NodeLife.Running or NodeLife.Unreachable, _) => NodeState.Silent,
         _ => NodeState.Down,

@@ -23,8 +23,10 @@ internal sealed class NamedFaults
         _hasJournalFault |= !moment.Faults.OfJournals.IsEmpty;
         _onBadLinks.UnionWith(moment.Faults.Cuts.SelectMany(cut => In($"{cut.From} {cut.To}")));
         _onBadLinks.UnionWith(moment.Faults.Links.SelectMany(rule => In($"{rule}")));
-        _stalled.UnionWith(moment.Akka.Nodes.Where(node => node.Life == NodeState.Paused).Select(node => node.Name).Concat(moment.Akka.Starved!));
-        _ended.UnionWith(moment.Akka.Nodes.Where(node => node.Life == NodeState.Down || node.View?.HasEnded == true).Select(node => node.Name));
+        _stalled.UnionWith(
+            moment.Akka.Nodes.Where(node => node.Life == NodeState.Paused).Select(node => node.Name).Concat(moment.Akka.Starved!));
+        _ended.UnionWith(
+            moment.Akka.Nodes.Where(node => node.Life == NodeState.Down || node.View?.HasEnded == true).Select(node => node.Name));
         if (line.StartsWith("node restart", StringComparison.Ordinal))
         {
             _ended.UnionWith(In(line));

@@ -4,7 +4,6 @@ using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Bank;
 using ActorLab.Console;
-using ActorLab.Core;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Remote;
@@ -66,7 +65,8 @@ internal sealed class InspectedBank(string settings = "") : IAsyncDisposable
     {
         var snapshots = _nodes.ConvertAll(node =>
             JsonSerializer.Deserialize<NodeSnapshot>(FrameJson.Of(node.View.Snapshot(_watch.CursorOf(node.Name))), AgentJson.Options)!);
-        var frame = _watch.Next(Reported.Now, _nodes.ConvertAll(node => new NodeFrame(node.Name, NodeState.Running)), snapshots, FaultPlan.None);
+        var frame = _watch.Next(
+            Reported.Now, _nodes.ConvertAll(node => new NodeFrame(node.Name, NodeState.Running)), snapshots, FaultPlan.None);
         Sentences.UnionWith(frame.Explanation.Select(sentence => sentence.Text));
         return frame;
     }

@@ -6,7 +6,7 @@ using ActorLab.Specs.Seeded;
 
 namespace ActorLab.Specs.Applications;
 
-/// <summary>What an application reaches outside the lab, with <c>tests/fixtures/StoreApp</c>. It serves HTTPS, and has startup hooks off.</summary>
+/// <summary>What an application reaches outside the lab, with <c>StoreApp</c>. It serves HTTPS, and has startup hooks off.</summary>
 [Trait("Tier", "CI")]
 public sealed class StoreSpecs : IDisposable
 {

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net.Http.Json;
 using ActorLab.Agent;
 using ActorLab.Lab;
+using ActorLab.Specs.Applications;
 
 namespace ActorLab.Specs.Seeded;
 
@@ -27,7 +28,7 @@ public sealed class SimulatedMachineSpecs : IDisposable
         Assert.Contains("simulation-worker", calls, StringComparison.Ordinal);
         Assert.DoesNotContain("AF_INET", calls, StringComparison.Ordinal);
         Assert.Empty(
-            Directory.GetFiles(Path.GetFullPath("../../../../fixtures/WebNodes", AppContext.BaseDirectory), "*.db*", SearchOption.AllDirectories));
+            Directory.GetFiles(Apps.Source("WebNodes"), "*.db*", SearchOption.AllDirectories));
     }
 
     [Fact]

@@ -5,7 +5,7 @@ using ActorLab.Seeded;
 namespace ActorLab.Tests.Seeded;
 
 /// <summary>
-/// What only a network of several hosts shows. The driver is the client of a server on n1. The suite in <c>tests/fixtures/Reality</c> compares
+/// What only a network of several hosts shows. The driver is the client of a server on n1. The suite in <c>fixtures/Reality</c> compares
 /// the rest with real sockets.
 /// </summary>
 [Collection(nameof(PatchedRuntime))]

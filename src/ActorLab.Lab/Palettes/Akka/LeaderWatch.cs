@@ -100,7 +100,8 @@ internal sealed class LeaderWatch(Supervisor supervisor, NodeSurvey survey, Scen
     /// <summary>For a change that no fault explains; null if a user asked for it.</summary>
     private string? Guess(string scenario, string node) =>
         survey.KnownLeaders.IsChangeExpected(scenario) ? null
-        : faults.Current is { Cuts.IsEmpty: true, Links.IsEmpty: true, Messages.IsEmpty: true } ? Guess(node, supervisor.Record.All, TraceRing.Now)
+        : faults.Current is { Cuts.IsEmpty: true, Links.IsEmpty: true, Messages.IsEmpty: true }
+            ? Guess(node, supervisor.Record.All, TraceRing.Now)
         : $"{node} was not heard in time; cuts or link rules are in force (fault show)";
 
     private sealed record Tenure(LeaderInTerm Leader, long? Run, int Starts, string? Cause = null);

@@ -1,6 +1,4 @@
 using ActorLab.Console;
-using ActorLab.Core;
-using ActorLab.Programs;
 using ActorLab.Workbench;
 using Serilog;
 

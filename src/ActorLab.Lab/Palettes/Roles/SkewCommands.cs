@@ -1,4 +1,3 @@
-using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Controller;
 using ActorLab.Core;

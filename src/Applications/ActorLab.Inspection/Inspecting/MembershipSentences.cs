@@ -51,7 +51,8 @@ internal static class MembershipSentences
         return process.View switch
         {
             null when process.Life == NodeState.Starting => new(AkkaTopic.Membership, [name], $"{name} is starting."),
-            null when process.Life == NodeState.Running => new(AkkaTopic.Membership, [name], $"The first report of {name} has not arrived yet."),
+            null when process.Life == NodeState.Running =>
+                new(AkkaTopic.Membership, [name], $"The first report of {name} has not arrived yet."),
             { HasEnded: true } => new(AkkaTopic.Outside, [name], $"{name} has shut down its part of the cluster. It must restart to join."),
             { Gossip.Members: [] } node => OfOldIncarnation(node, sides) ?? new(AkkaTopic.Membership, [name], WhyNotJoined(node, sides)),
             _ => null,

@@ -1,7 +1,6 @@
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
-using Akka.Actor;
 
 namespace ActorLab.BrowserCluster;
 
@@ -70,6 +69,7 @@ internal static class MembershipCommands
 
     private static bool Knows(RunningNode node, string name) => node.Membership!.State.Members.Any(member => member.Address.Host == name);
 
-    private static IEnumerable<RunningNode> BestConnectedFirst(LiveCluster cluster) => cluster.Nodes.Where(node => node.Life == NodeState.Running)
+    private static IEnumerable<RunningNode> BestConnectedFirst(LiveCluster cluster) => cluster.Nodes
+        .Where(node => node.Life == NodeState.Running)
         .OrderByDescending(node => node.Membership!.State.Members.Count - node.Membership.State.Unreachable.Count);
 }

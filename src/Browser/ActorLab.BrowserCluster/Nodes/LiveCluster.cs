@@ -2,7 +2,6 @@ using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Inspection;
 using ActorLab.Lab;
 
 namespace ActorLab.BrowserCluster;
@@ -75,7 +74,8 @@ internal sealed partial class LiveCluster
 
     /// <summary>The named node, or else the first that runs.</summary>
     /// <exception cref="CommandFailed">It cannot answer.</exception>
-    public RunningNode Asked(string? name) => Nodes.FirstOrDefault(node => node.Life == NodeState.Running && node.Name == (name ?? node.Name))
+    public RunningNode Asked(string? name) =>
+        Nodes.FirstOrDefault(node => node.Life == NodeState.Running && node.Name == (name ?? node.Name))
         ?? throw new CommandFailed(name is null ? "No node is running." : $"{name} is {this[name].Life.ToWord()}, so it cannot answer.");
 
     public void Start(string name)
@@ -105,7 +105,8 @@ internal sealed partial class LiveCluster
         var hasFaults = !InForce.Links.IsEmpty || !InForce.OfJournals.IsEmpty || living.Exists(node => node.IsDisturbed)
             || InForce.Cuts.Any(cut => !this[cut.From.Name].Process.IsDead && !this[cut.To.Name].Process.IsDead);
         _judges.IsDisturbed |= hasFaults || living.Count < Nodes.Count;
-        Users.Look(frame.Now, [.. frame.Nodes.Where(node => node.Life != NodeState.Down).Select(ViewOf)], hasFaults, living.Count < Nodes.Count);
+        Users.Look(
+            frame.Now, [.. frame.Nodes.Where(node => node.Life != NodeState.Down).Select(ViewOf)], hasFaults, living.Count < Nodes.Count);
         Customers.Serving = living.FindAll(Serves);
         return frame with
         {
@@ -117,7 +118,8 @@ internal sealed partial class LiveCluster
 
     private static bool Serves(RunningNode node) => node is
     {
-        Life: NodeState.Running, Branch: not null, Membership.SelfMember.Status: Akka.Cluster.MemberStatus.Up or Akka.Cluster.MemberStatus.WeaklyUp,
+        Life: NodeState.Running, Branch: not null,
+        Membership.SelfMember.Status: Akka.Cluster.MemberStatus.Up or Akka.Cluster.MemberStatus.WeaklyUp,
     };
 
     private static SeenCluster ViewOf(AkkaNode node) => new(

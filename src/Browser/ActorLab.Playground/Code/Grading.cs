@@ -22,7 +22,7 @@ internal static class Grading
             return null;
         }
 
-        var grader = new Grader(submission, Timeout.InfiniteTimeSpan, () => throw new NotSupportedException("A browser has no processes."));
+        var grader = Grader.WithoutProcesses(submission);
         var graded = grader.InProcess(part, Lab.Grade.Blank(submission.Task).Parts[index], CancellationToken.None);
         return new JsonObject
         {

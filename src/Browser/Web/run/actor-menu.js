@@ -44,7 +44,9 @@ function mailOf({ scenario }, address) {
 /** @type {(backend: Backend, node: import("./frames.js").NodeFrame) => unknown} */
 function nodeButtons(backend, { name, life }) {
   const { commands, palettes, scenario, isLive } = backend;
-  const verbs = { down: ["Start"], paused: ["Resume", "Kill"] }[life] ?? ["Kill", "Pause", "Restart"];
+  /** @type {Partial<Record<typeof life, string[]>>} */
+  const verbsWhile = { down: ["Start"], paused: ["Resume", "Kill"] };
+  const verbs = verbsWhile[life] ?? ["Kill", "Pause", "Restart"];
   const skew = () => openSheet("Skew a clock", formOf(backend, "clocks", "skew", { node: name, offset: "300ms" }));
   const takesCommands = life === "running" && palettes.some(palette => palette.name === scenario?.name);
   return make("div", { class: "buttons" },

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Console;
-using ActorLab.Core;
 
 namespace ActorLab.Lab;
 

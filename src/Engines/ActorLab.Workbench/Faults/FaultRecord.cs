@@ -1,5 +1,4 @@
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Workbench;
 

@@ -5,7 +5,8 @@ using System.Text.RegularExpressions;
 namespace ActorLab.Lab;
 
 /// <summary>
-/// Joins files of <c>src/Browser/Web</c> into one script or one style sheet: a saved page can import nothing, and a served page starts sooner.
+/// Joins files of <c>src/Browser/Web</c> into one script or one style sheet: a saved page can import nothing, and a served page starts
+/// sooner.
 /// It reads only what that folder uses: named imports on one line, exported declarations, no cycles, and no string that spans lines.
 /// What a script loads with <c>import()</c> becomes a chunk: a file of its own, which cannot load further chunks.
 /// </summary>

@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 namespace ActorLab.Tests.Lab;
 
 /// <summary>
-/// The grader catches every mutation of a correct solution, except those in <c>tests/fixtures/solutions/still-correct.md</c>, which must pass.
+/// The grader catches every mutation of a correct solution, except those in <c>fixtures/solutions/still-correct.md</c>, which must pass.
 /// <c>ACTORLAB_DERIVED=all</c> grades all of them. Any other value is the seed of a sample.
 /// </summary>
 [Trait("Tier", "Weekly")]

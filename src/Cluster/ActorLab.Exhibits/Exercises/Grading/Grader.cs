@@ -17,6 +17,9 @@ internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester
     /// <summary>Whether a failed simulation is shrunk to a story. That takes seconds, and changes no verdict.</summary>
     public bool Shrinks { get; init; } = true;
 
+    public static Grader WithoutProcesses(Submission submission) =>
+        new(submission, Timeout.InfiniteTimeSpan, () => throw new NotSupportedException("A browser has no processes."));
+
     /// <summary>The grade before the first part and after each. A caller who has seen enough stops asking.</summary>
     public async IAsyncEnumerable<Grade> Grades()
     {
