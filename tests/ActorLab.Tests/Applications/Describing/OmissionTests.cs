@@ -139,7 +139,7 @@ public sealed class OmissionTests : IDisposable
     [InlineData("new Wiring(b);", @"Wiring\(b\)")]
     [InlineData("\n#if DEBUG\nb.AddOne();\n#else\nb.AddOther();\n#endif\n", "AddOne.*AddOther")]
     [InlineData("a.B(", "cannot parse line")]
-    [InlineData("a.B<", "cannot parse line")]
+    [InlineData("a.B<;", "cannot parse line")]
     [InlineData("a.B<C", "cannot parse line")]
     [InlineData("x = a.B(\"c", "cannot parse line")]
     [InlineData("a.B(c, /* d", "cannot parse line")]
