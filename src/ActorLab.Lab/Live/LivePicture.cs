@@ -140,7 +140,7 @@ internal sealed class LivePicture
             };
             var text = kind == TraceKind.Fault ? FaultWords.Of(fault.Action) : "";
             var place = _events.Add(at, kind, new Address(node, ""), text);
-            if (fault.IsOfCuts && FaultText.CutsOf(text) is { } cuts)
+            if (fault.Action is FaultAction.Cut or FaultAction.Flap or FaultAction.Heal && FaultText.CutsOf(text) is { } cuts)
             {
                 _events.Cut(place, _cuts = cuts);
             }

@@ -17,11 +17,4 @@ internal static class Handlers
             throw new CommandFailed(e.Message);
         }
     };
-
-    /// <summary>A handler that waits for nothing.</summary>
-    public static CommandHandler AtOnce(Action<CommandContext> work) => (c, _) =>
-    {
-        work(c);
-        return Task.CompletedTask;
-    };
 }

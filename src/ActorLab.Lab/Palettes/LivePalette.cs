@@ -17,13 +17,13 @@ internal abstract class LivePalette(LiveLab live)
     {
         Parameters = [Parameter.Flag("watch", "a link for a class instead: it only watches, in any number of browsers, for twelve hours")],
         Example = "live link",
-        Handler = Handlers.AtOnce(c => c.Line(live.NewLink(c.Flag("watch")))),
+        Handler = Command.AtOnce(c => c.Line(live.NewLink(c.Flag("watch")))),
     };
 
     protected Command Close => new("close", "Ends the sessions of all open pages, and all unused links.")
     {
         Example = "live close",
-        Handler = Handlers.AtOnce(c =>
+        Handler = Command.AtOnce(c =>
         {
             live.Access.CloseAll();
             c.Line("all sessions and links are closed");
@@ -33,7 +33,7 @@ internal abstract class LivePalette(LiveLab live)
     protected Command Plan => new("plan", "Prints the lab's faults so far, with their times, as a plan for fault run.")
     {
         Example = "live plan",
-        Handler = Handlers.AtOnce(c => c.Data(live.Record.ToPlan() is { Schedule.IsEmpty: false } plan
+        Handler = Command.AtOnce(c => c.Data(live.Record.ToPlan() is { Schedule.IsEmpty: false } plan
             ? JsonSerializer.SerializeToNode(plan, FaultJson.Options)!.AsObject()
             : throw new CommandFailed("There has been no fault yet: kill a node or cut a link first."))),
     };

@@ -10,7 +10,7 @@ internal abstract class NodePalette(Supervisor supervisor, IFaultHost host, ILog
 {
     public Palette Palette => new("node", FaultSyntax.NodeSummary,
     [
-        FaultSyntax.List with { Handler = Handlers.AtOnce(List) },
+        FaultSyntax.List with { Handler = Command.AtOnce(List) },
         .. Faults.Common.Select(Logged),
         .. OwnCommands,
     ]);

@@ -33,7 +33,7 @@ internal sealed class FormCommands(
         .. scenario.Listings.Select(listing => new Command(listing.Name, listing.Summary)
         {
             Example = $"{scenario.Name} {listing.Name}",
-            Handler = Handlers.AtOnce(c => listing.Show(c)),
+            Handler = Command.AtOnce(c => listing.Show(c)),
         }),
         .. scenario.Places.IsEmpty ? [] : (Command[])[Place(scenario)],
     ];

@@ -72,7 +72,7 @@ internal static class AppFaults
             throw new BadInput($"The fault plan {FaultTable.NeedsOwnPostgres}");
         }
 
-        foreach (var (_, action) in FaultPlayer.ScheduleOf(plan))
+        foreach (var (_, action) in FaultSpans.ScheduleOf(plan))
         {
             IEnumerable<LinkRule> rules = action switch
             {

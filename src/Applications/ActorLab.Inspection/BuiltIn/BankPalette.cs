@@ -16,9 +16,10 @@ internal sealed class BankPalette(IBankHost host)
     private static readonly Parameter Time = Parameter.Duration("time", "how long").Between(TimeSpan.FromMilliseconds(100), MaxWait);
 
     /// <summary>The only command that does not touch the nodes.</summary>
-    public static Command Defaults { get; } = AtOnce(ShowDefaults, FaultSyntax.Reading(
+    public static Command Defaults { get; } = FaultSyntax.Reading(
         "bank defaults akka.cluster gossip-interval,roles", "Looks keys up in Akka's own default settings.",
-        Parameter.Text("section", "such as akka.cluster", 200), Parameter.Text("keys", "within it, with commas between them", 1_000)));
+        Parameter.Text("section", "such as akka.cluster", 200), Parameter.Text("keys", "within it, with commas between them", 1_000))
+        .Doing(ShowDefaults);
 
     public Palette Palette => new(Name, "Be a customer of the bank, or change its settings.",
     [
@@ -30,9 +31,10 @@ internal sealed class BankPalette(IBankHost host)
         Request("bank stall 10s", "Keeps a node's display busy, so that its mailbox fills.", "the display is busy, and shows", Time),
         Request("bank visit", "Counts a visit in a node's replica of a counter.", "that makes"),
         Request("bank visits", "Reads that replica.", "the count is"),
-        AtOnce(Configure, FaultSyntax.Of(
+        FaultSyntax.Of(
             "bank configure split-brain-resolver.stable-after=7s", "Sets keys of akka.cluster for the nodes that start from now on.",
-            Parameter.Text("settings", "key=value, or several in quotes; they replace those given before", 1_000).Optional().OrEmpty())),
+            Parameter.Text("settings", "key=value, or several in quotes; they replace those given before", 1_000).Optional().OrEmpty())
+            .Doing(Configure),
         FaultSyntax.Of("bank restart", "Kills all nodes, and starts a new cluster.", Parameter.Flag("fresh", "erase the journal too")) with
         {
             TimeLimit = 3 * MaxWait,
@@ -45,15 +47,6 @@ internal sealed class BankPalette(IBankHost host)
         },
         Defaults,
     ]);
-
-    private static Command AtOnce(Action<CommandContext> work, Command syntax) => syntax with
-    {
-        Handler = (c, _) =>
-        {
-            work(c);
-            return Task.CompletedTask;
-        },
-    };
 
     private static void ShowDefaults(CommandContext c)
     {

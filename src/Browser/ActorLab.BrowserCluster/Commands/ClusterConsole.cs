@@ -42,22 +42,22 @@ internal sealed class ClusterConsole
             [
                 .. nodes.Common, nodes.Starve, nodes.Stop(LiveCluster.StopsWithin), nodes.Start, nodes.Restart,
                 OnCluster(AkkaSyntax.Add, MembershipCommands.Add),
-                With(FaultSyntax.List, c =>
+                FaultSyntax.List.Doing(c =>
                     c.Table(["node", "process"], now.Akka.Nodes.Select(Cell[] (node) => [node.Name, node.Life.ToWord()]))),
             ]),
             new Palette("partition", PartitionSyntax.Summary,
             [
                 .. network.Partitions("n1|n2,n3"), network.Heal,
-                With(PartitionSyntax.Show, c => PartitionSyntax.ShowCuts(c, _ids, now.Faults.Cuts)),
+                PartitionSyntax.Show.Doing(c => PartitionSyntax.ShowCuts(c, _ids, now.Faults.Cuts)),
             ]),
             new Palette("link", "Delay or drop the packets between nodes.",
             [
                 network.Adding(LinkSyntax.Drop), network.Adding(LinkSyntax.Delay), network.Clear,
-                With(LinkSyntax.Show, c => c.Table(LinkSyntax.Columns, now.Faults.Links.Select(LinkSyntax.RowOf))),
+                LinkSyntax.Show.Doing(c => c.Table(LinkSyntax.Columns, now.Faults.Links.Select(LinkSyntax.RowOf))),
             ]),
             new Palette("journal", JournalFaultCommands.Summary, new JournalFaultCommands(reach).All),
-            new Palette("log", LogSyntax.Summary, [With(tail, c => ShowLog(c, now)), With(LogSyntax.Peek, c => ShowLog(c, now))]),
-            new Palette("live", "The verdict.", [With(verdict, c => VerdictTable.Show(c, now.Verdicts, ClusterMoment.NameOf))]),
+            new Palette("log", LogSyntax.Summary, [tail.Doing(c => ShowLog(c, now)), LogSyntax.Peek.Doing(c => ShowLog(c, now))]),
+            new Palette("live", "The verdict.", [verdict.Doing(c => VerdictTable.Show(c, now.Verdicts, ClusterMoment.NameOf))]),
             requests,
         ]);
     }
@@ -97,15 +97,6 @@ internal sealed class ClusterConsole
         return reply;
     }
 
-    private static Command With(Command syntax, Action<CommandContext> answer) => syntax with
-    {
-        Handler = (c, _) =>
-        {
-            answer(c);
-            return Task.CompletedTask;
-        },
-    };
-
     private static void ShowLog(CommandContext c, ClusterMoment now)
     {
         const string source = "akka";
@@ -123,7 +114,7 @@ internal sealed class ClusterConsole
         }
     }
 
-    private Command OnCluster(Command syntax, Action<LiveCluster, CommandContext> act) => With(syntax, c => act(_reach(), c));
+    private Command OnCluster(Command syntax, Action<LiveCluster, CommandContext> act) => syntax.Doing(c => act(_reach(), c));
 
     private (Command Command, CommandContext Given) Parse(string line)
     {

@@ -7,10 +7,10 @@ namespace ActorLab.Playground;
 internal sealed partial class SimulatedCommands
 {
     private readonly Set<NodeId> _ids;
-    private readonly Dictionary<Command, Action<SimulatedNodes, CommandContext, Reply>> _handlers = new(ReferenceEqualityComparer.Instance);
 
     /// <summary>The nodes of the line that is being carried out. A run makes new ones whenever it goes back.</summary>
     private SimulatedNodes _asked = null!;
+    private Reply _reply = null!;
 
     public SimulatedCommands(ClusterForm form, Set<NodeId> ids)
     {
@@ -69,17 +69,9 @@ internal sealed partial class SimulatedCommands
     {
         var (palette, name, given) = Commands.Parse(line, Palettes, _ids);
         var reply = new Reply(id);
-        var command = Palettes.Find(palette, name).Command;
         _asked = nodes;
-        if (command.Handler is null)
-        {
-            _handlers[command](nodes, given.WritingTo(reply.Outputs.Add), reply);
-        }
-        else
-        {
-            Commands.Execute(command, given.WritingTo(reply.Outputs.Add));
-        }
-
+        _reply = reply;
+        Commands.Execute(Palettes.Find(palette, name).Command, given.WritingTo(reply.Outputs.Add));
         if (reply.IsWaiting)
         {
             nodes.Waiting.Add(reply);
@@ -110,14 +102,10 @@ internal sealed partial class SimulatedCommands
     private OperationKind? KindOf(string palette, string name) =>
         palette == Form.Name ? Form.Operations.FirstOrDefault(kind => kind.Name == name) : null;
 
-    private Command Waits(Command command, Action<SimulatedNodes, CommandContext, Reply> handler)
-    {
-        _handlers[command] = handler;
-        return command;
-    }
+    private Command Waits(Command command, Action<SimulatedNodes, CommandContext, Reply> handler) =>
+        command.Doing(c => handler(_asked, c, _reply));
 
-    private Command AtOnce(Command command, Action<SimulatedNodes, CommandContext> handler) =>
-        Waits(command, (nodes, c, _) => handler(nodes, c));
+    private Command AtOnce(Command command, Action<SimulatedNodes, CommandContext> handler) => command.Doing(c => handler(_asked, c));
 
     /// <summary>A command that reads, and whose output is shown even if it then fails.</summary>
     private Command Reports(Command command, Action<SimulatedNodes, CommandContext> handler) => Waits(command, (nodes, c, reply) =>

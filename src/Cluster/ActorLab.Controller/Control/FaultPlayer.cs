@@ -81,7 +81,7 @@ public sealed class FaultPlayer : IAsyncDisposable
             await _target.TakeBack(stopped).ConfigureAwait(false); // what the last plan left
             lock (_gate)
             {
-                _faults = [.. ScheduleOf(plan).Select(fault => new PlayedFault(fault.At, fault.Action))];
+                _faults = [.. FaultSpans.ScheduleOf(plan).Select(fault => new PlayedFault(fault.At, fault.Action))];
             }
 
             _stop?.Dispose();
@@ -137,27 +137,6 @@ public sealed class FaultPlayer : IAsyncDisposable
         await End().ConfigureAwait(false);
         _one.Release(); // whoever waits is told that it is over
         _stop?.Dispose();
-    }
-
-    /// <summary>All of a plan in the order in which it strikes: what is in force from the start does so at time 0.</summary>
-    internal static IEnumerable<ScriptedFault> ScheduleOf(FaultPlan plan) => Beginning(plan).Concat(plan.Schedule.OrderBy(fault => fault.At));
-
-    private static IEnumerable<ScriptedFault> Beginning(FaultPlan plan)
-    {
-        if (!plan.Cuts.IsEmpty)
-        {
-            yield return new ScriptedFault(TimeSpan.Zero, new FaultAction.Cut(plan.Cuts));
-        }
-
-        if (!plan.Messages.IsEmpty)
-        {
-            yield return new ScriptedFault(TimeSpan.Zero, new FaultAction.Messages(plan.Messages));
-        }
-
-        if (!plan.Links.IsEmpty)
-        {
-            yield return new ScriptedFault(TimeSpan.Zero, new FaultAction.SetLinks(plan.Links));
-        }
     }
 
     private async Task End()

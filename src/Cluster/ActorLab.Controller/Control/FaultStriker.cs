@@ -91,7 +91,7 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
     /// <exception cref="BadInput">A fault of the plan has an <see cref="Obstacle"/>.</exception>
     internal static void RequirePossible(FaultPlan plan, bool forgets = false)
     {
-        foreach (var (_, action) in FaultPlayer.ScheduleOf(plan))
+        foreach (var (_, action) in FaultSpans.ScheduleOf(plan))
         {
             if (Obstacle(action, forgets) is { } obstacle)
             {

@@ -120,7 +120,7 @@ internal static class TestFolder
             throw new CommandFailed(WhyNotWritten(folder, e));
         }
 
-        if (FaultPlayer.ScheduleOf(plan).Any())
+        if (FaultSpans.ScheduleOf(plan).Any())
         {
             WholeFile.Write(Path.Combine(folder, Plan), "The fault plan", JsonSerializer.Serialize(plan, Indented));
         }

@@ -23,8 +23,6 @@ internal sealed class LivePrograms(UserProgram program, ProgramWorkload workload
     private FaultPlans _faults = null!;
     private LabTime _time = null!;
 
-    public UserProgram Program => program;
-
     public ProgramWorkload Workload => workload;
 
     public string Name => workload.Options.Name;

@@ -58,6 +58,16 @@ public sealed record Command(string Name, string Description)
 
     /// <summary>Whether it changes nothing, so that a run in the browser answers it without making it a step.</summary>
     internal bool OnlyReads { get; init; }
+
+    /// <summary>The same, with a handler that waits for nothing.</summary>
+    internal Command Doing(Action<CommandContext> work) => this with { Handler = AtOnce(work) };
+
+    /// <summary>A handler that waits for nothing.</summary>
+    internal static CommandHandler AtOnce(Action<CommandContext> work) => (c, _) =>
+    {
+        work(c);
+        return Task.CompletedTask;
+    };
 }
 
 /// <summary>The command was understood and could not be done: exit code 1.</summary>

@@ -14,9 +14,7 @@ internal sealed record DatedFault(long At, FaultAction Action)
     /// <summary>What is wrong from then on, in a few words; null if this is a repair.</summary>
     public string? Trouble => Action switch
     {
-        FaultAction.Restart or FaultAction.Resume or FaultAction.Heal or FaultAction.Starve { Share: 1 } => null,
-        FaultAction.Clock { Offset.Ticks: 0, DriftPerSecond.Ticks: 0 } => null,
-        FaultAction.SetLinks { Rules.IsEmpty: true } or FaultAction.Messages { Rules.IsEmpty: true } => null,
+        _ when FaultSpans.IsRepair(Action) => null,
         FaultAction.Crash or FaultAction.Stop => $"{Node} down",
         FaultAction.Pause => $"{Node} paused",
         FaultAction.Starve => $"{Node} starved",
@@ -25,21 +23,17 @@ internal sealed record DatedFault(long At, FaultAction Action)
         FaultAction.Flap => "flapping",
         FaultAction.SetLinks => "rules",
         FaultAction.Messages => "rates",
-        _ => FaultsInForce.HealsJournal(Action) ? null : FaultWords.Of(Action),
+        _ => FaultWords.Of(Action),
     };
-
-    public bool IsOfCuts => Action is FaultAction.Cut or FaultAction.Flap or FaultAction.Heal;
 
     private NodeId? Node => (Action as IOfNode)?.Node;
 
-    /// <summary>Whether this ends or replaces an earlier fault.</summary>
-    public bool Ends(DatedFault earlier) => Node == earlier.Node && (Action, earlier.Action) switch
+    /// <summary>Whether this ends or replaces an earlier fault. An exit ends the faults of its process.</summary>
+    public bool Ends(DatedFault earlier) => (earlier.Action, Action) switch
     {
-        (FaultAction.Crash or FaultAction.Stop, FaultAction.Pause or FaultAction.Starve or FaultAction.CrashAtWrite) => true,
-        (FaultAction.Restart, FaultAction.Crash or FaultAction.Stop) => true,
-        (FaultAction.Resume, FaultAction.Pause) => true,
-        (FaultAction.Disarm, FaultAction.CrashAtWrite) => true,
-        (FaultAction.Plugin now, FaultAction.Plugin before) => now.Trouble == before.Trouble,
-        _ => (IsOfCuts && earlier.IsOfCuts) || Action.GetType() == earlier.Action.GetType(),
+        (FaultAction.Pause or FaultAction.Starve or FaultAction.CrashAtWrite, FaultAction.Crash or FaultAction.Stop)
+            or (FaultAction.Pause, FaultAction.Pause) or (FaultAction.CrashAtWrite, FaultAction.CrashAtWrite) => Node == earlier.Node,
+        (FaultAction.CrashAtWrite, FaultAction.Restart) => false, // Only a plan's restart disarms it, and records that.
+        _ => FaultSpans.Ends(earlier.Action, Action),
     };
 }

@@ -15,8 +15,6 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
     /// <summary>The key-value store has a model of its own, which judges key by key.</summary>
     public static LinearizabilityJudge OfStore { get; } = new(KvStoreModel.Instance, typeof(KvCommand));
 
-    public HistoryModel Model => model;
-
     public static LinearizabilityJudge Of(HistoryGuarantee.Linearizable guarantee) => guarantee.Accept(new Factory(guarantee.Translate));
 
     public override HistoryJudgement Judge(History history) => Judge(history, new() { TimeLimit = TimePerRun, MemoryBytes = 256 << 20 });

@@ -10,7 +10,8 @@ internal static class FaultSpans
         is Restart or RestartAll or Resume or Heal or Repair or Slow { By.Most: 0 } or Lose { Probability: 0 } or Duplicate { Probability: 0 }
         or Messages { Rules.IsEmpty: true } or SetLinks { Rules.IsEmpty: true } or Clock { Offset.Ticks: 0, DriftPerSecond.Ticks: 0 }
         or Journal { Delay.Ticks: 0, Fails: false } or Service { Delay.Ticks: 0, IsDown: false, LosesAnswers: false }
-        or Database { IsOver: true } or Plugin { IsOver: true } or HostFault { IsOver: true } or RedisFault { IsOver: true };
+        or Database { IsOver: true } or Plugin { IsOver: true } or HostFault { IsOver: true } or RedisFault { IsOver: true }
+        or Starve { Share: 1 } or Disarm;
 
     public static bool Ends(FaultAction fault, FaultAction later) => (fault, later) switch
     {
@@ -18,7 +19,8 @@ internal static class FaultSpans
         (PowerCut, Restart or RestartAll) or (Pause, PowerCut) or (Cut or Flap, Cut or Flap or Heal) => true,
         (Pause pause, Resume resume) => pause.Node == resume.Node,
         (Pause pause, Crash crash) => pause.Node == crash.Node,
-        (Slow, Slow) or (Journal, Journal) or (Clock, Clock) => ((IOfNode)fault).Node == ((IOfNode)later).Node,
+        (Slow, Slow) or (Journal, Journal) or (Clock, Clock) or (Starve, Starve) or (CrashAtWrite, Disarm) =>
+            ((IOfNode)fault).Node == ((IOfNode)later).Node,
         (Service service, Service next) => service.Host == next.Host,
         (Database database, Database next) => database.Trouble == next.Trouble && database.Node == next.Node,
         (Plugin plugin, Plugin next) => plugin.Trouble == next.Trouble && plugin.Node == next.Node,
@@ -33,13 +35,13 @@ internal static class FaultSpans
     };
 
     /// <summary>The faults of a plan in the order in which they strike, without the repairs.</summary>
-    public static Seq<ScriptedFault> FaultsOf(FaultPlan plan) => [.. FaultPlayer.ScheduleOf(plan).Where(one => !IsRepair(one.Action))];
+    public static Seq<ScriptedFault> FaultsOf(FaultPlan plan) => [.. ScheduleOf(plan).Where(one => !IsRepair(one.Action))];
 
     /// <summary>A plan with some of the faults of another, and the repairs that those need.</summary>
     public static FaultPlan Keeping(FaultPlan plan, IReadOnlyCollection<ScriptedFault> kept)
     {
         var (schedule, open) = (new List<ScriptedFault>(), new List<FaultAction>());
-        foreach (var one in FaultPlayer.ScheduleOf(plan))
+        foreach (var one in ScheduleOf(plan))
         {
             if (IsRepair(one.Action) ? open.Exists(fault => Ends(fault, one.Action)) : kept.Contains(one))
             {
@@ -50,5 +52,27 @@ internal static class FaultSpans
         }
 
         return FaultPlan.None with { Schedule = [.. schedule] };
+    }
+
+    /// <summary>All of a plan in the order in which it strikes: what is in force from the start does so at time 0.</summary>
+    public static IEnumerable<ScriptedFault> ScheduleOf(FaultPlan plan) =>
+        Beginning(plan).Concat(plan.Schedule.OrderBy(fault => fault.At));
+
+    private static IEnumerable<ScriptedFault> Beginning(FaultPlan plan)
+    {
+        if (!plan.Cuts.IsEmpty)
+        {
+            yield return new ScriptedFault(TimeSpan.Zero, new Cut(plan.Cuts));
+        }
+
+        if (!plan.Messages.IsEmpty)
+        {
+            yield return new ScriptedFault(TimeSpan.Zero, new Messages(plan.Messages));
+        }
+
+        if (!plan.Links.IsEmpty)
+        {
+            yield return new ScriptedFault(TimeSpan.Zero, new SetLinks(plan.Links));
+        }
     }
 }
