@@ -12,7 +12,9 @@ internal sealed class Inputs
         var file = Path.Combine(folder, "inputs.txt");
         _values = File.ReadLines(file).Select(line => line.Split('=', 2)).ToLookup(pair => pair[0], pair => pair[1]);
         Cache = new BuildCache(Path.Combine(folder, "cache"));
-        Framework = [Path.Combine(Native, "System.Private.CoreLib.dll"), .. Directory.GetFiles(Browser("lib/net10.0"), "*.dll").Order()];
+        var libraries = Directory.GetFiles(Browser("lib/net10.0"), "*.dll")
+            .Where(path => !Path.GetFileName(path).StartsWith("Microsoft.VisualBasic", StringComparison.Ordinal));
+        Framework = [Path.Combine(Native, "System.Private.CoreLib.dll"), .. libraries.Order()];
         foreach (var path in Framework.Concat(_values["library"]))
         {
             _assemblies.TryAdd(Path.GetFileNameWithoutExtension(path), path);
@@ -27,7 +29,7 @@ internal sealed class Inputs
     /// <summary>Its WebAssembly and JavaScript.</summary>
     public string Native => Browser("native");
 
-    /// <summary>Its assemblies.</summary>
+    /// <summary>Its assemblies, without Visual Basic's, to which no code in a page can refer.</summary>
     public string[] Framework { get; }
 
     /// <summary>The package with the editor.</summary>

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ActorLab.Specs.Live;
 using ActorLab.Specs.Processes;
 
@@ -57,6 +58,20 @@ public sealed class BankSpecs
 
         await using var next = await LabProcess.StartOn(lab.Folder, "--run", "akka", "--nodes", "2");
         await next.Shows("live verdict", $"{AllHold}.*n1, n2, n3");
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task A_saved_plan_has_the_faults_of_journals_and_starts_no_node_that_stayed_down()
+    {
+        await using var lab = await LabProcess.Start("--run", "akka", "--nodes", "1");
+        foreach (var line in (string[])["journal slow 10ms", "node kill n1", "journal kill n1", "journal heal", "partition heal"])
+        {
+            await lab.Succeeds(line);
+        }
+
+        var actions = Regex.Matches(await lab.Succeeds("live plan"), @"""do"": ?""(\w+)""").Select(match => match.Groups[1].Value);
+        Assert.Equal(["journal", "crash", "journal"], actions);
     }
 
     [Fact]

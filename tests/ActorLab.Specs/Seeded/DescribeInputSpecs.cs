@@ -153,6 +153,20 @@ public sealed class DescribeInputSpecs : IDisposable
         Assert.Contains("Api is left out, because it is not a member of the cluster", output, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("(")]
+    [InlineData("List<")]
+    [InlineData("$\"{")]
+    public async Task An_AppHost_that_is_nested_too_deeply_is_refused(string opening)
+    {
+        _here.Write("apphost.cs", $"""
+            #:sdk Aspire.AppHost.Sdk@13.0.0
+            var builder = DistributedApplication.CreateBuilder({string.Concat(Enumerable.Repeat(opening, 20_000))}
+            """);
+
+        Assert.Contains("nested more than 200 deep", await _here.Lab(2, "describe", "apphost.cs"), StringComparison.Ordinal);
+    }
+
     public void Dispose() => _here.Dispose();
 
     private static string NpgsqlVersion => typeof(Npgsql.NpgsqlConnection).Assembly.GetName().Version!.ToString(3);

@@ -12,12 +12,14 @@ internal class AkkaNodePalette(Supervisor supervisor, DataFolder folder, IFaultH
     /// <summary>The heading of the port that serves clients.</summary>
     protected virtual string ClientPort => "etcd";
 
+    protected virtual Command Stop => Logged(Faults.Stop(Supervisor.StopLimit));
+
     protected virtual Command Restart => Logged(Faults.GracefulRestart);
 
     protected override IEnumerable<Command> OwnCommands =>
     [
         Logged(Faults.Starve),
-        Logged(Faults.Stop(Supervisor.StopLimit)),
+        Stop,
         Logged(Faults.Start),
         Restart,
         .. machines.All,

@@ -16,6 +16,19 @@ internal sealed class AppNodePalette(
 
     protected override IEnumerable<Command> OwnCommands => [adder.Command, .. base.OwnCommands];
 
+    protected override Command Stop => base.Stop with
+    {
+        Handler = (c, stopped) =>
+        {
+            foreach (var node in c.Nodes("nodes"))
+            {
+                c.Progress($"{node} has {Durations.Format(Supervisor.StopLimit)} to exit");
+            }
+
+            return base.Stop.Handler!(c, stopped);
+        },
+    };
+
     protected override Command Restart => base.Restart with
     {
         Parameters =

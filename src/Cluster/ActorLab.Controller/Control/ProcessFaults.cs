@@ -34,7 +34,6 @@ internal sealed class ProcessFaults(Supervisor supervisor, FaultPlans plans) : I
                 return new(AnswerText.Killed(node.Name, pid));
             case [FaultAction.Stop(var node)]:
                 var limit = Durations.Format(supervisor.StopLimit);
-                request.Progress($"{node} has {limit} to exit");
                 return new(await supervisor.Stop(node.Name).ConfigureAwait(false) ? null : $" did not stop within {limit} and was killed");
             case [FaultAction.Restart(var node)]:
                 return await Start(request, node, supervisor.Start).ConfigureAwait(false);

@@ -62,14 +62,15 @@ internal sealed class FaultRecord
         };
     }
 
-    /// <summary>A plan that does the same again, with its first fault at time zero. Of a starvation, it has the long pauses.</summary>
+    /// <summary>
+    /// A plan that does the same again, with its first fault at time zero. A file can neither starve a node nor take back a crash at a
+    /// write, so it has the pauses and crashes that those have caused.
+    /// </summary>
     public FaultPlan ToPlan()
     {
-        var faults = All.Where(fault => fault.Action is not FaultAction.Starve).Take(FaultJson.MostScheduled).ToList();
-        var schedule =
-            from fault in faults
-            let action = fault.Action is FaultAction.Disarm(var node) ? new FaultAction.Restart(node) : fault.Action
-            select new ScriptedFault(TimeSpan.FromMilliseconds((fault.At - faults[0].At) / 1000), action);
+        var faults = All.Where(fault => fault.Action is not (FaultAction.Starve or FaultAction.CrashAtWrite or FaultAction.Disarm))
+            .Take(FaultJson.MostScheduled).ToList();
+        var schedule = faults.Select(fault => new ScriptedFault(TimeSpan.FromMilliseconds((fault.At - faults[0].At) / 1000), fault.Action));
         return FaultPlan.None with { Schedule = [.. schedule] };
     }
 

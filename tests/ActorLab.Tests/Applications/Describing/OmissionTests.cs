@@ -138,6 +138,7 @@ public sealed class OmissionTests : IDisposable
     [InlineData("foreach (var x in args) { b.AddRedis(x); }", "AddRedis.*foreach")]
     [InlineData("new Wiring(b);", @"Wiring\(b\)")]
     [InlineData("\n#if DEBUG\nb.AddOne();\n#else\nb.AddOther();\n#endif\n", "AddOne.*AddOther")]
+    [InlineData("api.WithEnvironment(\"K\", \"v);\n", @"WithEnvironment\(K\).*cannot parse line")]
     [InlineData("a.B(", "cannot parse line")]
     [InlineData("a.B<;", "cannot parse line")]
     [InlineData("a.B<C", "cannot parse line")]

@@ -37,8 +37,9 @@ public sealed class FaultRecordTests
 
     [Fact]
     public void A_plan_has_only_what_a_file_can_hold() => Assert.Equal(
-        [new CrashAtWrite(N1), new Restart(N1)],
-        RecordOf(new Starve(N2, 0.2), new CrashAtWrite(N1), new Disarm(N1)).ToPlan().Schedule.Select(fault => fault.Action));
+        [new Crash(N1)],
+        RecordOf(new Starve(N2, 0.2), new Crash(N1), new CrashAtWrite(N1), new Disarm(N1))
+            .ToPlan().Schedule.Select(fault => fault.Action));
 
     /// <summary>One action in each microsecond.</summary>
     private static FaultRecord RecordOf(params FaultAction[] actions)

@@ -1,3 +1,4 @@
+using ActorLab.Console;
 using ActorLab.Lab;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -55,9 +56,10 @@ internal sealed partial class AppHost(string path, UsersRepository repository)
         }
 
         _composition.Files.Add(main);
-        var file = CallChains.Parse(UsersRepository.Read(main));
+        var file = CallChains.Parse(UsersRepository.Read(main))
+            ?? throw new BadInput($"{main} has brackets that are nested more than {CallChains.MaxDepth} deep, so it is not read.");
         var others = AppHostSource.FilesOf(path, repository).Except([main]).Select(UsersRepository.TextOf).Select(CallChains.Parse);
-        _constants = new SourceConstants(file, others, expression => ResourceOf(expression)?.Text());
+        _constants = new SourceConstants(file, others.OfType<SyntaxNode>(), expression => ResourceOf(expression)?.Text());
         var chains = CallChains.In(file);
         _builder = chains.Find(chain => chain.Calls[0].Method == "CreateBuilder")?.Variable;
         foreach (var chain in chains)

@@ -26,8 +26,11 @@ internal sealed record ChainedCall(string Method, string? TypeArgument, List<Arg
 /// <summary>Finds the chains of calls in C#. It follows no condition, loop or method: it reads each statement once, in order.</summary>
 internal static partial class CallChains
 {
+    public const int MaxDepth = 200;
+
     /// <summary>Every branch of an <c>#if</c> counts, like those of an <c>if</c>.</summary>
-    public static SyntaxNode Parse(string source) => SyntaxFactory.ParseCompilationUnit(
+    /// <returns>Null if its brackets are nested deeper than <see cref="MaxDepth"/>, which can overflow Roslyn's stack.</returns>
+    public static SyntaxNode? Parse(string source) => IsTooDeep(source) ? null : SyntaxFactory.ParseCompilationUnit(
         Conditional().Replace(source, ""),
         options: new CSharpParseOptions(LanguageVersion.Preview).WithFeatures([new("FileBasedProgram", "true")]));
 
@@ -67,6 +70,29 @@ internal static partial class CallChains
     }
 
     public static string LastNameIn(SyntaxNode node) => node.GetLastToken().Text;
+
+    /// <summary>An angle bracket may be a comparison, so those count only within a statement.</summary>
+    private static bool IsTooDeep(string source) => DepthOf(source, "([{", ")]}") > MaxDepth
+        || source.Split(';').Any(statement => DepthOf(statement, "<", ">") > MaxDepth);
+
+    private static int DepthOf(string text, string opening, string closing)
+    {
+        var depth = 0;
+        var deepest = 0;
+        foreach (var letter in text)
+        {
+            if (opening.Contains(letter))
+            {
+                deepest = Math.Max(deepest, ++depth);
+            }
+            else if (closing.Contains(letter) && depth > 0)
+            {
+                depth--;
+            }
+        }
+
+        return deepest;
+    }
 
     private static ChainedCall CallOf(ExpressionSyntax method, ArgumentListSyntax? list) => method is GenericNameSyntax generic
         ? new(generic.Identifier.Text, LastNameIn(generic.TypeArgumentList.Arguments[^1]), [.. list?.Arguments ?? []])

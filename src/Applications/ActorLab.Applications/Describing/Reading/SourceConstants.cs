@@ -62,7 +62,7 @@ internal sealed class SourceConstants
 
     private string? Evaluate(ExpressionSyntax? expression) => ++_steps > MaxSteps ? null : expression switch
     {
-        null => null,
+        null or { ContainsDiagnostics: true } => null,
         LiteralExpressionSyntax { Token.Value: string or int or long } literal => literal.Token.ValueText,
         BinaryExpressionSyntax { OperatorToken.Text: "+" } sum => Added([Evaluate(sum.Left), Evaluate(sum.Right)]),
         InterpolatedStringExpressionSyntax { StringEndToken.Text: "\"" } text => Joined([.. text.Contents.Select(Interpolated)]),
