@@ -31,12 +31,12 @@ public sealed class FloorTests
     public void A_project_builds_without(string project, string other) => Assert.DoesNotContain(other, AllBelow(project));
 
     /// <summary>
-    /// The agent and Seeded are loaded into a user's process, on that program's Akka, and bring no other assembly of ours. So Cluster
-    /// compiles the agent's readers, and Seeded compiles Core's random numbers. The kit is one source for two versions of xunit.
+    /// The agent is built for the oldest Akka that a user's program may have, so Cluster compiles its readers for the lab's own.
+    /// The kit is one source for two versions of xunit.
     /// </summary>
     [Fact]
-    public void Only_three_projects_compile_files_of_another() => Assert.Equal(
-        ["ActorLab.Cluster", "ActorLab.Seeded", "ActorLab.Testing.Xunit3"],
+    public void Only_two_projects_compile_files_of_another() => Assert.Equal(
+        ["ActorLab.Cluster", "ActorLab.Testing.Xunit3"],
         Repository.Projects.Keys.Where(project => ItemsOf(project, "Compile").Any()).Order());
 
     [Fact]

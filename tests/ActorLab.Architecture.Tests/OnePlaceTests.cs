@@ -21,8 +21,10 @@ public sealed class OnePlaceTests
         ],
         FilesWith(@"\bLabParts\b", ".").Order(StringComparer.OrdinalIgnoreCase));
 
+    /// <summary>Seeded is loaded into a user's process, and refers to no other project.</summary>
     [Fact]
-    public void SplitMix_is_written_once() => Assert.Equal(["SplitMix64.cs"], FilesWith("(?i)0x94D0_?49BB", "."));
+    public void SplitMix_is_only_in_Core_and_Seeded() =>
+        Assert.Equal(["Dice.cs", "SplitMix64.cs"], FilesWith("(?i)0x94D0_?49BB", ".").Order());
 
     [Fact]
     public void PostgreSQL_starts_in_one_way() => Assert.Equal(

@@ -1,11 +1,6 @@
 using System.Runtime.CompilerServices;
 
-// Seeded refers to no other project, so it compiles this file too.
-#if SEEDED
-namespace ActorLab.Seeded;
-#else
 namespace ActorLab.Core;
-#endif
 
 /// <summary>
 /// A small generator for which similar seeds give unrelated numbers (Steele, Lea, Flood: Fast Splittable Pseudorandom Number Generators,
