@@ -124,6 +124,14 @@ public sealed class SteeringTests
         Assert.Equal("down", page.Frame["nodes"]![0]!.Text("life"));
     }
 
+    [Theory]
+    [InlineData("partition split n1|n2,n3", "drop or delay single messages")]
+    [InlineData("link clear", "drop or delay single messages")]
+    [InlineData("node pause n1", "holding back its messages")]
+    [InlineData("node starve n1", "needs a cluster of processes")]
+    public void A_fault_that_the_checker_lacks_is_refused_with_what_to_do_instead(string line, string advice) =>
+        Assert.Contains(advice, Page.Steer("paxos").Ask("command", ("line", line)).Text("error"), StringComparison.Ordinal);
+
     [Fact]
     public void A_link_with_a_step_that_is_no_longer_possible_opens_as_far_as_it_goes()
     {

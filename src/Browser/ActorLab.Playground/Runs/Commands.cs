@@ -50,7 +50,7 @@ internal static class Commands
     }
 
     /// <summary>Why the page lacks a command of the cluster, as the rest of a sentence; null for other words.</summary>
-    private static string? WhyAbsent(string palette, string command) => (palette, command) switch
+    public static string? WhyAbsent(string palette, string command) => (palette, command) switch
     {
         ("time", "slow" or "step" or "until" or "resume" or "show") =>
             "is for a cluster. Here the page's controls move time, and the stage shows messages and timers.",

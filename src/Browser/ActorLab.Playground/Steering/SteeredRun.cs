@@ -72,7 +72,7 @@ internal sealed class SteeredRun : Run, IFaultHost
 
     public override void Obey(string line, long time)
     {
-        var (palette, command, given) = Commands.Parse(line, Palettes, Subject.Nodes);
+        var (palette, command, given) = Commands.Parse(line, Palettes, Subject.Nodes, WhyAbsent);
         if (palette == "node")
         {
             Commands.Execute(Palettes.Find(palette, command).Command, given);
@@ -158,6 +158,13 @@ internal sealed class SteeredRun : Run, IFaultHost
         _offers[scene] = offers;
         return scene;
     }
+
+    private static string? WhyAbsent(string palette, string command) => Commands.WhyAbsent(palette, command) ?? (palette, command) switch
+    {
+        ("partition" or "link", _) => "is for Watch. Here you drop or delay single messages.",
+        ("node", "pause" or "resume") => "is for Watch. Here you pause a node by holding back its messages and timers.",
+        _ => null,
+    };
 
     /// <summary>Only of those that a finite story can violate.</summary>
     private Property? Broken() =>
