@@ -188,11 +188,7 @@ internal static class BenchCommand
         string name, string description, IEnumerable<Option> options, Func<ParseResult, CancellationToken, Task<int>> run)
     {
         var command = new Command(name, description);
-        foreach (var option in options)
-        {
-            command.Options.Add(option);
-        }
-
+        command.AddAll(options);
         command.SetAction(async parsed =>
         {
             using var signals = new StopSignals();

@@ -15,5 +15,7 @@ internal static class BenchRounds
     public static string Each<T>(List<T> rounds, Func<T, double> of) =>
         string.Join(", ", rounds.Select(round => of(round).ToString("0", CultureInfo.InvariantCulture)));
 
+    public static string Number(double value) => value.ToString("N0", CultureInfo.InvariantCulture);
+
     public static string Text(double value) => value.ToString("0.00", CultureInfo.InvariantCulture);
 }

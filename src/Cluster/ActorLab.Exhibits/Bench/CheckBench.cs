@@ -3,6 +3,7 @@ using System.Globalization;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
+using static ActorLab.Lab.BenchRounds;
 
 namespace ActorLab.Lab;
 
@@ -109,8 +110,4 @@ internal static class CheckBench
     ];
 
     private static double Millions(CheckResult result) => result.Generated / result.Elapsed.TotalSeconds / 1e6;
-
-    private static string Number(long value) => value.ToString("N0", CultureInfo.InvariantCulture);
-
-    private static string Text(double value) => value.ToString("0.00", CultureInfo.InvariantCulture);
 }

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
+using static ActorLab.Lab.BenchRounds;
 
 namespace ActorLab.Lab;
 
@@ -44,7 +45,7 @@ internal static class FailoverBench
 
             var sorted = millis.Order().ToList();
             rows.Add([
-                Cell.Strong(target.Name), sorted.Count, Whole(sorted[0]), Whole((sorted[(sorted.Count - 1) / 2] + sorted[sorted.Count / 2]) / 2), Whole(sorted[^1]),
+                Cell.Strong(target.Name), sorted.Count, Whole(sorted[0]), Whole(Median(millis, value => value)), Whole(sorted[^1]),
                 string.Join(" ", millis.Select(value => value.ToString("0", CultureInfo.InvariantCulture))),
             ]);
         }

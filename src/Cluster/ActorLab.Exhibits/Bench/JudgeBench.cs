@@ -3,6 +3,7 @@ using System.Globalization;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
+using static ActorLab.Lab.BenchRounds;
 
 namespace ActorLab.Lab;
 
@@ -67,8 +68,6 @@ internal static class JudgeBench
             ("cas-register, 5 values, 1 in 100 unknown", shape with { Model = "cas-register", Values = 5, Writes = 0.5, Unknown = 0.01 }),
         ];
     }
-
-    private static string Number(double value) => value.ToString("N0", CultureInfo.InvariantCulture);
 
     private static string Text(double value) => value.ToString("0.0", CultureInfo.InvariantCulture);
 }

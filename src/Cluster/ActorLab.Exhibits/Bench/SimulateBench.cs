@@ -1,8 +1,8 @@
 using System.Diagnostics;
-using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
+using static ActorLab.Lab.BenchRounds;
 
 namespace ActorLab.Lab;
 
@@ -36,8 +36,7 @@ internal static class SimulateBench
         var (one, many) = (Median(alone), Median(together));
         renderer.Show(new Output.Table(
             [Column.Right("1 thread turns/s"), Column.Right($"{threads} threads turns/s"), Column.Right("gain"), Column.Right("gain of bare arithmetic")],
-            [[((long)one).ToString("N0", CultureInfo.InvariantCulture), ((long)many).ToString("N0", CultureInfo.InvariantCulture), Math.Round(many / one, 2),
-                Math.Round(machine.Median, 2)]]));
+            [[Number((long)one), Number((long)many), Math.Round(many / one, 2), Math.Round(machine.Median, 2)]]));
         return ExitCode.Success;
     }
 

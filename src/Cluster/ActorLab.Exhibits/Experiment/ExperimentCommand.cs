@@ -72,11 +72,7 @@ internal static class ExperimentCommand
         var html = new Option<string?>("--html") { Description = "Write one offline page with plots", HelpName = "FILE" };
         var json = Switches.Flag("--json", "Print the figures as one JSON object");
         var command = new Command(experiment.Name, experiment.Question);
-        foreach (var option in experiment.Options.Append(html).Append(json))
-        {
-            command.Options.Add(option);
-        }
-
+        command.AddAll(experiment.Options.Append(html).Append(json));
         command.SetAction(async given =>
         {
             using var signals = new StopSignals();
