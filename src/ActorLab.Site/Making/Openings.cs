@@ -45,14 +45,5 @@ internal static class Openings
         ["at"] = algorithm["at"]?.DeepClone(),
     };
 
-    public static byte[] Packed(string text)
-    {
-        using var packed = new MemoryStream();
-        using (var gzip = new GZipStream(packed, CompressionLevel.Optimal))
-        {
-            gzip.Write(Encoding.UTF8.GetBytes(text));
-        }
-
-        return packed.ToArray();
-    }
+    public static byte[] Packed(string text) => Packs.Gzip(Encoding.UTF8.GetBytes(text), CompressionLevel.Optimal);
 }

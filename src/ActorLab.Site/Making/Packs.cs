@@ -112,12 +112,14 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
     private byte[] Trimmed(List<SiteFile> files, string[] roots, bool keepsEngine) =>
         Compress([.. Trimmer.Trim(inputs, files, roots, keepsEngine).Select(MetadataColumns.Transpose)], CompressionLevel.SmallestSize);
 
-    private static byte[] Compress(List<SiteFile> files, CompressionLevel level)
+    private static byte[] Compress(List<SiteFile> files, CompressionLevel level) => Gzip(Join(files), level);
+
+    public static byte[] Gzip(byte[] content, CompressionLevel level)
     {
         using var packed = new MemoryStream();
         using (var gzip = new GZipStream(packed, level))
         {
-            gzip.Write(Join(files));
+            gzip.Write(content);
         }
 
         return packed.ToArray();

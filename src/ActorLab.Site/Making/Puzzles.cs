@@ -26,7 +26,7 @@ internal static class Puzzles
     private static JsonObject Of(AlgorithmSet algorithms, Mutant mutant)
     {
         var name = mutant.Family.Name;
-        var watched = new Setup(name, false, ValuesOf(mutant.Simulate.Values)) { Faults = SimulatorSetup.FaultsOfMutant };
+        var watched = new Setup(name, false, mutant.Simulate.Values.ToDictionary()) { Faults = SimulatorSetup.FaultsOfMutant };
         var puzzle = new JsonObject
         {
             ["name"] = name,
@@ -39,7 +39,7 @@ internal static class Puzzles
             return puzzle;
         }
 
-        var steered = new Setup(name, true, ValuesOf(setting.Values)) { World = setting.World };
+        var steered = new Setup(name, true, setting.Values.ToDictionary()) { World = setting.World };
         var checker = CheckerSetup.Of(algorithms, steered);
         var result =
             checker.Target.Check(new CheckOptions { Threads = 1, MaxStates = MaxWorlds, Symmetry = setting.Symmetry, Recheck = 0 });
@@ -67,6 +67,4 @@ internal static class Puzzles
             ? $"Break {broken}. It can be done in {steps}."
             : $"Break {broken}, with a fair run that never ends. {steps} show one.";
     }
-
-    private static Dictionary<string, int> ValuesOf(Map<string, int> values) => values.ToDictionary(pair => pair.Key, pair => pair.Value);
 }
