@@ -210,7 +210,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
     private JsonObject Compile(JsonNode request)
     {
         var (assembly, mistakes) = (_compiler ??= new Compiler(read)).Compile(
-            Holders.KindOf(request.Text("kind")), FilesOf(request.Object("files")), FilesOf(request.Object("originals")));
+            Holders.KindOf(request.Text("kind")), request.Files("files"), request.Files("originals"));
         return new JsonObject
         {
             ["assembly"] = assembly?.ToText(),
@@ -225,9 +225,6 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
             }),
         };
     }
-
-    private static Dictionary<string, string> FilesOf(JsonObject files) =>
-        files.ToDictionary(file => file.Key, file => files.Text(file.Key));
 
     private static string TextOf(ScriptFile schedule) =>
         JsonSerializer.Serialize(schedule, new JsonSerializerOptions(JsonSerializerDefaults.Web) { WriteIndented = true });

@@ -35,7 +35,7 @@ internal static class ClusterSpec
         {
             AnswersFrom = run.Setup.AnswersFrom * 1_000_000L,
         };
-        return RunSpec.ToJson(WithSettings(played, run.Settings).ToSpec(RunSpec.XunitIn(request)), RunSpec.FilesIn(request));
+        return RunSpec.ToJson(WithSettings(played, run.Settings).ToSpec(RunSpec.XunitIn(request)), request.Files("files"));
     }
 
     /// <summary>A spec's nodes have their own addresses, and none is added later. Secrets are masked, as in a link.</summary>

@@ -67,7 +67,7 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
                 _walk = NewWalk(calls[0].Given);
                 foreach (var (palette, name, given) in calls.Skip(1).TakeWhile(call => ModelSyntax.IsAtOnce(call.Given)))
                 {
-                    palettes.Find(palette, name).Command.Handler!(given, CancellationToken.None).GetAwaiter().GetResult();
+                    Commands.Execute(palettes.Find(palette, name).Command, given);
                 }
             }
 

@@ -48,7 +48,7 @@ internal sealed class SimulatedLessonHost : BrowserLessonHost
         {
             case { IsForModel: true }:
                 var (palette, name, given) = Commands.Parse(line, Palettes, []);
-                Palettes.Find(palette, name).Command.Handler!(given.WritingTo(write), CancellationToken.None).GetAwaiter().GetResult();
+                Commands.Execute(Palettes.Find(palette, name).Command, given.WritingTo(write));
                 break;
             case { IsForLab: true }:
                 foreach (var output in _lab.Run(CommandLine.Split(line), Report))

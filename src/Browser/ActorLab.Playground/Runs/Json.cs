@@ -40,6 +40,10 @@ internal static class Json
     public static JsonArray List(this JsonNode node, string name) =>
         (Field(node, name) ?? new JsonArray()) as JsonArray ?? throw new FormatException($"{name} must be a list.");
 
+    /// <summary>The text of each file, by path. Empty if the field is missing.</summary>
+    public static Dictionary<string, string> Files(this JsonNode node, string name) =>
+        node.Object(name).ToDictionary(file => file.Key, file => node.Object(name).Text(file.Key));
+
     public static List<string> Texts(this JsonNode? list, string name) => list is JsonArray items
         ? [.. items.Select(item => TextOf(item, name))]
         : throw new FormatException($"{name} must be a list.");

@@ -26,7 +26,7 @@ internal static class RunSpec
         var verdicts = run.Now.Scene.Standings.Value.ToMap(standing => standing.Name, standing => standing.Verdict);
         var played =
             new PlayedRoles(algorithm, subject, scenario, StepsOf(run, subject), verdicts) { Nodes = run.Setup.Cluster?.Nodes ?? 0 };
-        var files = FilesIn(request);
+        var files = request.Files("files");
         var xunit = XunitIn(request);
         if (kind == CodeKind.Own)
         {
@@ -46,9 +46,6 @@ internal static class RunSpec
     }
 
     public static XunitVersion XunitIn(JsonNode request) => XunitVersion.Of(request.TextOrNull("xunit"));
-
-    public static Dictionary<string, string> FilesIn(JsonNode request) =>
-        request.Object("files").ToDictionary(file => file.Key, file => request.Object("files").Text(file.Key));
 
     public static JsonObject ToJson(SavedSpec spec, Dictionary<string, string> sources) => new()
     {
