@@ -59,11 +59,11 @@ internal static class UpCommand
             "up",
             "Start the nodes as processes on loopback, supervise them, and open the console.\n"
             + "In a terminal a pbm prompt opens, and its exit ends the lab; without one the lab runs until SIGTERM or Ctrl-C.");
-        foreach (var option in (Option[])[Nodes, run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls,
-            Settings, Hocon, .. AppSwitches.All, .. ProgramSwitches.OfNodes, .. MachineSwitches.All, Background])
-        {
-            command.Options.Add(option);
-        }
+        command.AddAll(
+        [
+            Nodes, run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls,
+            Settings, Hocon, .. AppSwitches.All, .. ProgramSwitches.OfNodes, .. MachineSwitches.All, Background,
+        ]);
 
         Option[] ofRoles = [run, Etcd, Record, Tls, Hocon, .. MachineSwitches.All];
         command.SetAction(parsed =>

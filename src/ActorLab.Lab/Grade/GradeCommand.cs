@@ -32,11 +32,7 @@ internal static class GradeCommand
             + "Exit code: 0 all points; 1 a part is broken; 2 bad input, such as a project that does not build; "
             + "3 undecided: the time was up, or it was interrupted.");
         command.Arguments.Add(Solution);
-        foreach (var option in (Option[])[List, Time, JUnit, Json])
-        {
-            command.Options.Add(option);
-        }
-
+        command.AddAll([List, Time, JUnit, Json]);
         command.SetAction(parsed => Run(algorithms, parsed));
         return command;
     }

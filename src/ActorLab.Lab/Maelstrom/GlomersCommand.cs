@@ -26,11 +26,7 @@ internal static class GlomersCommand
             "glomers",
             "Run one of the Gossip Glomers challenges on your program and check its limits, or show which are passed.\n\n"
             + "Exit code: 0 passed; 1 not passed; 2 bad input; 3 undecided.") { Name };
-        foreach (var option in (Option[])[.. Valued, ProgramSwitches.Lenient, ProgramSwitches.Arguments])
-        {
-            command.Options.Add(option);
-        }
-
+        command.AddAll([.. Valued, ProgramSwitches.Lenient, ProgramSwitches.Arguments]);
         command.SetAction(Run);
         return command;
     }

@@ -74,12 +74,11 @@ internal static partial class MaelstromSwitches
     public static Command AddTo(Command command)
     {
         command.Arguments.Add(Rest);
-        foreach (var option in (Option[])[.. ProgramSwitches.OfNodes, NodeCount, Node, Nodes, NodesFile, TimeLimit, Rate, Nemesis, Interval,
-            Count, LogErrors, LogSent, LogReceived, Faults, Plan, Seed, Store, .. Ignored])
-        {
-            command.Options.Add(option);
-        }
-
+        command.AddAll(
+        [
+            .. ProgramSwitches.OfNodes, NodeCount, Node, Nodes, NodesFile, TimeLimit, Rate, Nemesis, Interval,
+            Count, LogErrors, LogSent, LogReceived, Faults, Plan, Seed, Store, .. Ignored,
+        ]);
         return command;
     }
 

@@ -49,12 +49,11 @@ internal static class TestCommand
             + $"Faults, of which all means all that the algorithm promises to survive:\n{FaultHelp.For(FaultHosts.Processes)}\n\n"
             + "Exit code: 0 everything held; 1 something broke; 2 bad input; 3 undecided: nothing succeeded, most operations had no answer, no fault struck, something could not be checked, the nodes did not start, or it was interrupted.");
         command.Arguments.Add(Name);
-        foreach (var option in (Option[])[List, Set, Seed, Time, Faults, Plan, Runs, Nodes, Rate, Clients, Recovery, ShrinkTime, Out, JUnit, Json, Against, Data, Port,
-            .. AppSwitches.All, Store, Settings, AppSwitches.Sql, AppSwitches.FailOnAkkaGaps, .. ProgramSwitches.OfNodes])
-        {
-            command.Options.Add(option);
-        }
-
+        command.AddAll(
+        [
+            List, Set, Seed, Time, Faults, Plan, Runs, Nodes, Rate, Clients, Recovery, ShrinkTime, Out, JUnit, Json, Against, Data, Port,
+            .. AppSwitches.All, Store, Settings, AppSwitches.Sql, AppSwitches.FailOnAkkaGaps, .. ProgramSwitches.OfNodes,
+        ]);
         command.SetAction(Run);
         return command;
     }
