@@ -146,11 +146,7 @@ internal static class LessonPalette
     private static Command Of(string name, string description, Action<CommandContext> work) => new(name, description)
     {
         Example = $"lesson {name}",
-        Handler = (c, _) =>
-        {
-            work(c);
-            return Task.CompletedTask;
-        },
+        Handler = Command.AtOnce(work),
     };
 
     /// <summary>Passes on the output of another command. Its errors and its end are not those of this one.</summary>

@@ -30,7 +30,7 @@ internal sealed class FaultPalette(
         new Command("show", "Shows the plan's progress and the faults in force.")
         {
             Example = "fault show",
-            Handler = (c, _) => Show(c),
+            Handler = Command.AtOnce(Show),
         },
         new Command("stop", "Stops the plan and undoes its partitions, rules, clocks and pauses. Nodes that it killed stay down.")
         {
@@ -93,7 +93,7 @@ internal sealed class FaultPalette(
         if (c.Flag("wait"))
         {
             await player.Playing.WaitAsync(stopped).ConfigureAwait(false);
-            await Show(c).ConfigureAwait(false);
+            Show(c);
             if (player.Faults.FirstOrDefault(fault => fault.Trouble is not null) is { } failed)
             {
                 throw new CommandFailed($"Some faults could not be applied: {FaultWords.Of(failed.Action)}: {failed.Trouble}");
@@ -101,7 +101,7 @@ internal sealed class FaultPalette(
         }
     }
 
-    private Task Show(CommandContext c)
+    private void Show(CommandContext c)
     {
         var scheduled = player.Faults;
         if (scheduled.Count > 0)
@@ -136,8 +136,6 @@ internal sealed class FaultPalette(
         {
             c.Line($"rates for messages: {Counted.Of(plan.Messages.Count, "rate", "rates")}");
         }
-
-        return Task.CompletedTask;
     }
 
     private async Task Stop(CommandContext c, CancellationToken stopped)

@@ -11,11 +11,7 @@ internal sealed class MachineCommands(LabMachines machines, DataFolder folder)
         new Command("invite", "Prints the line that lets one more machine join a lab that was started with --listen.")
         {
             Example = "node invite",
-            Handler = (c, _) =>
-            {
-                c.Line(machines.RequireDoor().Invite());
-                return Task.CompletedTask;
-            },
+            Handler = Command.AtOnce(c => c.Line(machines.RequireDoor().Invite())),
         },
         new Command("forget", "Removes a machine that has no nodes; it needs a new code to join again.")
         {

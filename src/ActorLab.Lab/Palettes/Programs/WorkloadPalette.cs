@@ -37,12 +37,12 @@ internal sealed class WorkloadPalette(
         {
             Parameters = [Parameter.Integer("rate", "requests a second; 0 stops the load").Between(0, SteadyLoads.MaxRate)],
             Example = $"{bin.Name} load 10",
-            Handler = Load,
+            Handler = Command.AtOnce(Load),
         },
         new Command("status", "Shows each node's counts of messages, those of clients included, and its last mishap.")
         {
             Example = $"{bin.Name} status",
-            Handler = Status,
+            Handler = Command.AtOnce(Status),
         },
     ]);
 
@@ -101,15 +101,14 @@ internal sealed class WorkloadPalette(
         }
     }
 
-    private Task Load(CommandContext c, CancellationToken stopped)
+    private void Load(CommandContext c)
     {
         var rate = (int)c.Integer("rate");
         loads.Set(bin.Plan, rate);
         c.Line(rate == 0 ? "the load is off" : $"{Counted.Of(rate, "request")} a second");
-        return Task.CompletedTask;
     }
 
-    private Task Status(CommandContext c, CancellationToken stopped)
+    private void Status(CommandContext c)
     {
         c.Table(
             ["node", "process", Column.Right("sent"), Column.Right("received"), Column.Right("lost")],
@@ -121,7 +120,5 @@ internal sealed class WorkloadPalette(
         {
             c.Line(trouble, Tone.Warn);
         }
-
-        return Task.CompletedTask;
     }
 }
