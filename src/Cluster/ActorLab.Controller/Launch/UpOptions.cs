@@ -72,63 +72,24 @@ public sealed record UpOptions
     /// <summary>The same as arguments, for the process in the background; the connection string goes another way.</summary>
     public IEnumerable<string> ToArguments()
     {
-        yield return "up";
         string[] own = [$"--nodes={Shape.Nodes}", $"--run={string.Join(',', Run.DefaultIfEmpty(Nothing))}"];
-        foreach (var argument in AppWords.Count > 0 ? AppWords : own)
-        {
-            yield return argument;
-        }
-
-        if (!Shape.IsOfProgram)
-        {
-            yield return $"--store={Shape.Store}";
-        }
-
-        yield return $"--data={Data}";
-        yield return $"--port={Port}";
-        if (TokenFile is not null)
-        {
-            yield return $"--token-file={TokenFile}";
-        }
-
-        if (Etcd is { } etcd)
-        {
-            yield return $"--etcd={etcd}";
-        }
-
-        if (Without.Count > 0)
-        {
-            yield return $"--without={string.Join(',', Without)}";
-        }
-
-        foreach (var (key, value) in Settings)
-        {
-            yield return $"--settings={key}={value}";
-        }
-
-        if (Hocon is not null)
-        {
-            yield return $"--hocon={Hocon}";
-        }
-
-        foreach (var argument in Machines?.ToArguments() ?? [])
-        {
-            yield return argument;
-        }
-
-        if (Fresh)
-        {
-            yield return "--fresh";
-        }
-
-        if (Restart)
-        {
-            yield return "--restart";
-        }
-
-        if (Background)
-        {
-            yield return "--background";
-        }
+        string?[] arguments =
+        [
+            "up",
+            .. AppWords.Count > 0 ? AppWords : own,
+            Shape.IsOfProgram ? null : $"--store={Shape.Store}",
+            $"--data={Data}",
+            $"--port={Port}",
+            TokenFile is null ? null : $"--token-file={TokenFile}",
+            Etcd is null ? null : $"--etcd={Etcd}",
+            Without.Count == 0 ? null : $"--without={string.Join(',', Without)}",
+            .. Settings.Select(setting => $"--settings={setting.Key}={setting.Value}"),
+            Hocon is null ? null : $"--hocon={Hocon}",
+            .. Machines?.ToArguments() ?? [],
+            Fresh ? "--fresh" : null,
+            Restart ? "--restart" : null,
+            Background ? "--background" : null,
+        ];
+        return arguments.OfType<string>();
     }
 }
