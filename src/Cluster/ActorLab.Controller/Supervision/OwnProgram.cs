@@ -21,7 +21,7 @@ public static class OwnProgram
 
         // Precompiled code of a package is loaded from a subfolder, where the program's settings are not.
         var (program, first) = Find(Path.Combine(AppContext.BaseDirectory, Path.GetFileName(_library)));
-        var info = new ProcessStartInfo(program)
+        var info = new ProcessStartInfo(program, first.Concat(arguments))
         {
             UseShellExecute = false,
             RedirectStandardInput = true,
@@ -31,10 +31,6 @@ public static class OwnProgram
             StandardErrorEncoding = OperatingSystem.IsWindows() ? Encoding.UTF8 : null,
             CreateNoWindow = true,
         };
-        foreach (var argument in first.Concat(arguments))
-        {
-            info.ArgumentList.Add(argument);
-        }
 
         // The executable looks for .NET in the usual places only: it may be the copy in somebody's home that runs us now.
         info.Environment["DOTNET_ROOT"] = DotnetRoot();
