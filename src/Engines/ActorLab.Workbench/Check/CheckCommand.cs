@@ -47,13 +47,9 @@ internal static class CheckCommand
             + "With --valency: 0 when valencies were computed, whatever they are; 1 when a step failed; 2 and 3 as above.");
         command.Subcommands.Add(LocksCommand.Build(algorithms));
         command.Arguments.Add(Name);
-        foreach (var option in (Option[])[
-            Set, List, Lossy, Duplicating, Fifo, NoOpsStay, LastDelivered, OneCopy, Crashes, Drops, Duplicates, Property, Symmetry, Valency, All,
-            Example, MaxStates, MaxDepth, Memory, Threads, Out, Json])
-        {
-            command.Options.Add(option);
-        }
-
+        command.AddAll([
+            Set, List, Lossy, Duplicating, Fifo, NoOpsStay, LastDelivered, OneCopy, Crashes, Drops, Duplicates, Property, Symmetry, Valency,
+            All, Example, MaxStates, MaxDepth, Memory, Threads, Out, Json]);
         command.SetAction(parsed => Run(algorithms, parsed, io ?? PbmIo.OfProcess()));
         return command;
     }

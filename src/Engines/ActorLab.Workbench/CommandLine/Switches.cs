@@ -14,18 +14,7 @@ internal static class Switches
         Description = $"{description}, {least} to {most}",
         HelpName = "N",
         DefaultValueFactory = _ => otherwise,
-        CustomParser = result =>
-        {
-            var text = Only(result);
-            if (int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-                && number >= least && number <= most)
-            {
-                return number;
-            }
-
-            result.AddError($"{name} needs a whole number from {least} to {most}, not \"{SafeText.Shorten(text, 60)}\".");
-            return otherwise;
-        },
+        CustomParser = result => NumberIn(result, name, least, most) ?? otherwise,
     };
 
     /// <summary>A number that need not be given.</summary>
@@ -33,18 +22,7 @@ internal static class Switches
     {
         Description = most == int.MaxValue ? description : $"{description}, {least} to {most}",
         HelpName = "N",
-        CustomParser = result =>
-        {
-            var text = Only(result);
-            if (int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-                && number >= least && number <= most)
-            {
-                return number;
-            }
-
-            result.AddError($"{name} needs a whole number from {least} to {most}, not \"{SafeText.Shorten(text, 60)}\".");
-            return null;
-        },
+        CustomParser = result => NumberIn(result, name, least, most),
     };
 
     public static Option<string> Choice(string name, string description, string otherwise, params string[] allowed) => new(name)
@@ -144,6 +122,20 @@ internal static class Switches
         {
             command.Options.Add(option);
         }
+    }
+
+    /// <returns>Null after an error, which is added to the result.</returns>
+    private static int? NumberIn(ArgumentResult result, string name, int least, int most)
+    {
+        var text = Only(result);
+        if (int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+            && number >= least && number <= most)
+        {
+            return number;
+        }
+
+        result.AddError($"{name} needs a whole number from {least} to {most}, not \"{SafeText.Shorten(text, 60)}\".");
+        return null;
     }
 
     private static string Only(ArgumentResult result) => result.Tokens.Count == 0 ? "" : result.Tokens[^1].Value;

@@ -21,13 +21,7 @@ internal static class DiagramOutputs
     private static readonly Option<int> Rows = Switches.Number(
         "--rows", "Show at most this many of the last rows with --text", 200, 1, 1_000_000);
 
-    public static void AddTo(Command command)
-    {
-        foreach (var option in (Option[])[Html, Text, Rows, JsonLines, ShiViz])
-        {
-            command.Options.Add(option);
-        }
-    }
+    public static void AddTo(Command command) => command.AddAll([Html, Text, Rows, JsonLines, ShiViz]);
 
     /// <summary>Whether a diagram in the terminal is wanted.</summary>
     public static bool WantsText(ParseResult parsed) => parsed.GetRequiredValue(Text);

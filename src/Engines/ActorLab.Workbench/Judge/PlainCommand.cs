@@ -33,11 +33,7 @@ internal static class PlainCommand
             strict, .. judge is BankJudge ? [Total, AllowNegative] : Array.Empty<Option>(), judge.MayBeKeyed ? JudgeCommand.Keyed : null,
             JudgeCommand.Format, JudgeCommand.Html, JudgeCommand.Json,
         ];
-        foreach (var option in options.OfType<Option>())
-        {
-            command.Options.Add(option);
-        }
-
+        command.AddAll(options.OfType<Option>());
         command.SetAction(parsed => Run(judge, parsed, new PlainOptions
         {
             Strict = (strict is null ? null : parsed.GetValue(strict)) switch { "yes" => true, "no" => false, _ => null },

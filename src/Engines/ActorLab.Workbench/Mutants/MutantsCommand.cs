@@ -25,11 +25,7 @@ internal static class MutantsCommand
             "Break algorithms on purpose and see what catches it: every mutant against the checker, the simulator and lab judge.\n"
             + "Exit code: 0 all are caught by a property that should; 1 one survives; 2 bad input; 3 interrupted, or an uncaught mutant was not fully checked.");
         command.Arguments.Add(Algorithm);
-        foreach (var option in (Option[])[By, Seeds, Any, ShrinkTime, Json, .. spread.Options])
-        {
-            command.Options.Add(option);
-        }
-
+        command.AddAll([By, Seeds, Any, ShrinkTime, Json, .. spread.Options]);
         command.SetAction(parsed => Run(algorithms, spread, parsed, io ?? PbmIo.OfProcess()));
         return command;
     }

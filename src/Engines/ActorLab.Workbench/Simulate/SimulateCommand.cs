@@ -36,12 +36,7 @@ internal static class SimulateCommand
             + $"Faults, with their default rates:\n{FaultHelp.For(FaultHosts.SimulatedRoles)}\n\n"
             + "Exit code: 0 all properties held; 1 a violation; 2 bad input; 3 undecided: something could not be checked, or it was interrupted before anything was found.");
         command.Arguments.Add(Name);
-        foreach (var option in (Option[])[List, Set, Seed, Time, Quiet, Faults, Plan, Runs, Threads, ShrinkTime, Out, Json,
-            .. spread.Options])
-        {
-            command.Options.Add(option);
-        }
-
+        command.AddAll([List, Set, Seed, Time, Quiet, Faults, Plan, Runs, Threads, ShrinkTime, Out, Json, .. spread.Options]);
         command.SetAction(parsed => Run(algorithms, spread, parsed, io ?? PbmIo.OfProcess()));
         return command;
     }

@@ -25,11 +25,7 @@ internal static class LocksCommand
             "locks",
             "All locks against Dijkstra's conditions: a table, and a trace for each violation.\n"
             + "Exit code: 0 every verdict is as expected; 1 one is not; 2 bad input; 3 interrupted, or a bound was hit.");
-        foreach (var option in (Option[])[Set, Threads, MaxStates, Memory, Details, Json])
-        {
-            command.Options.Add(option);
-        }
-
+        command.AddAll([Set, Threads, MaxStates, Memory, Details, Json]);
         command.SetAction(parsed => Run(algorithms, parsed));
         return command;
     }
