@@ -6,6 +6,10 @@ namespace ActorLab.Lab;
 /// <summary>The values that a user gave for the parameters of a scenario.</summary>
 internal static class GivenValues
 {
+    /// <summary>The line of a parameter in <c>--list</c>.</summary>
+    public static string HelpOf(ScenarioParameter parameter) =>
+        $"    --set {parameter.Name}={parameter.Write(parameter.Default)}  {parameter.Summary}, {parameter.Wanted}";
+
     /// <summary>The parameters, filled in.</summary>
     /// <exception cref="BadInput">An unknown name, or a value out of range.</exception>
     public static ScenarioArguments ArgumentsOf(

@@ -35,12 +35,7 @@ internal sealed class CheckView(IRenderer renderer, bool json)
             }
 
             renderer.Show(new Output.Line([$"    source: {family.Source}"]));
-            foreach (var parameter in family.Parameters)
-            {
-                renderer.Show(new Output.Line(
-                    [$"    --set {parameter.Name}={parameter.Write(parameter.Default)}  {parameter.Summary}, {parameter.Wanted}"]));
-            }
-
+            renderer.ShowLines(family.Parameters.Select(GivenValues.HelpOf));
             foreach (var property in OwnPropertiesOf(family))
             {
                 renderer.Show(new Output.Line([$"    {KindOf(property)} {property.Name}: {property.Claim}"]));
@@ -125,11 +120,7 @@ internal sealed class CheckView(IRenderer renderer, bool json)
                 + $"{Seconds(result.Elapsed)} s{(result.TemporalElapsed > TimeSpan.Zero ? $" and {Seconds(result.TemporalElapsed)} s for temporal properties" : "")}, "
                 + $"{Rate(result.Generated, result.Elapsed)}, {result.MemoryBytes >> 20} MiB, "
                 + $"{Number(result.Turns)} calls of its code"]));
-        foreach (var remark in result.Remarks)
-        {
-            renderer.Show(new Output.Line([remark]));
-        }
-
+        renderer.ShowLines(result.Remarks);
         if (result.StoppedBecause is { } reason)
         {
             renderer.Show(new Output.Line([Cell.Warn($"The search is incomplete: {reason}. It reached depth {result.Depth}, with {Number(result.Waiting)} worlds still queued.")]));

@@ -15,11 +15,7 @@ internal sealed class ValencyView(IRenderer renderer)
 
     public void Show(string name, ValencyResult result)
     {
-        foreach (var remark in result.Remarks)
-        {
-            Line(remark);
-        }
-
+        renderer.ShowLines(result.Remarks);
         if (result.Complete)
         {
             renderer.Show(new Output.Table(
@@ -166,14 +162,8 @@ internal sealed class ValencyView(IRenderer renderer)
         Title($"A fair run that never decides: {run.Story.LoopsTo} steps, then a cycle of {run.Story.Steps.Count - run.Story.LoopsTo}. The "
             + $"worlds of the cycle: {string.Join(", ", run.Cycle.Select(one => $"{one.Count} {one.Name}"))}.");
         ShowStart(run.Story);
-        foreach (var line in $"{run.Story}".Split('\n').SkipWhile(line => line.TrimStart().StartsWith('-') || line.StartsWith("      ")))
-        {
-            if (line.Length > 0)
-            {
-                Line(line);
-            }
-        }
-
+        var steps = $"{run.Story}".Split('\n').SkipWhile(line => line.TrimStart().StartsWith('-') || line.StartsWith("      "));
+        renderer.ShowLines(steps.Where(line => line.Length > 0));
         if (run.WayOut is { } way)
         {
             var end = result.Open == 0 ? "a univalent world" : "a world that is univalent within the bounds";
@@ -188,13 +178,7 @@ internal sealed class ValencyView(IRenderer renderer)
         }
     }
 
-    private void ShowStart(Story story)
-    {
-        foreach (var boot in story.Boots)
-        {
-            Line($"    {boot.Where}: {boot.AfterText}");
-        }
-    }
+    private void ShowStart(Story story) => renderer.ShowLines(story.Boots.Select(boot => $"    {boot.Where}: {boot.AfterText}"));
 
     private void ShowSteps(Story story, int from, string what)
     {

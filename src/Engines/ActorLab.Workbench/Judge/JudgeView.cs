@@ -21,11 +21,7 @@ internal sealed class JudgeView(IRenderer renderer)
             Line(reason);
         }
 
-        foreach (var remark in judged.Remarks)
-        {
-            Line(Cell.Warn(remark));
-        }
-
+        renderer.ShowLines(judged.Remarks, Tone.Warn);
         if (result.Culprit is { Broken: { } broken } culprit)
         {
             Explain(judged, culprit, broken);
@@ -89,11 +85,7 @@ internal sealed class JudgeView(IRenderer renderer)
         if (!broken.Open.IsEmpty)
         {
             Line("These were open too, and do not help:");
-            foreach (var place in broken.Open.Take(MostShown))
-            {
-                Line($"         {judged.Describe(place)}");
-            }
-
+            renderer.ShowLines(broken.Open.Take(MostShown).Select(place => $"         {judged.Describe(place)}"));
             if (broken.Open.Count > MostShown)
             {
                 Line($"         and {broken.Open.Count - MostShown} more");

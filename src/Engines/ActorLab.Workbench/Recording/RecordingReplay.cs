@@ -206,11 +206,7 @@ internal sealed class RecordingReplay(IRecordedScenarios scenarios)
 
     public static void Show(ConformanceResult result, IRenderer renderer)
     {
-        foreach (var remark in result.Remarks)
-        {
-            renderer.Show(new Output.Line([Cell.Warn(remark)]));
-        }
-
+        renderer.ShowLines(result.Remarks, Tone.Warn);
         var lost = result.Lost > 0 ? $"; {result.Lost} of them were lost when their role crashed or stopped" : "";
         var open = result.Open > 0 ? $"; the last {result.Open} are left out, because the recording does not say whether they reached the disk" : "";
         renderer.Show(new Output.Line([$"{Counted.Of(result.Turns, "turn")} came out the same, state for state{lost}{open}."]));

@@ -68,11 +68,7 @@ internal static class RunReplay
         }
 
         var undecided = Undecided.Of(recorded.Scenario, recorded.Result);
-        foreach (var sentence in undecided)
-        {
-            renderer.Show(new Output.Line([Cell.Warn(sentence)]));
-        }
-
+        renderer.ShowLines(undecided, Tone.Warn);
         return undecided.IsEmpty ? file.Exit : ExitCode.Undecided;
 
         void Progress(TimeSpan now) => view.Progress(now, file.Time, watch.Elapsed);

@@ -23,11 +23,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
         foreach (var family in algorithms.Families)
         {
             renderer.Show(new Output.Line([Cell.Strong(family.Name), $"  {family.Summary}"]));
-            foreach (var parameter in family.Parameters)
-            {
-                renderer.Show(new Output.Line(
-                    [$"    --set {parameter.Name}={parameter.Write(parameter.Default)}  {parameter.Summary}, {parameter.Wanted}"]));
-            }
+            renderer.ShowLines(family.Parameters.Select(GivenValues.HelpOf));
         }
     }
 
@@ -125,11 +121,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
                         Cell.Strong(NameOf(group.Key.Property)), Cell.Bad($"violated in {Number(group.Count())}"), group.First().Claim ?? "",
                     }),
             ]));
-        foreach (var failure in summary.Failures.Take(10))
-        {
-            renderer.Show(new Output.Line([Cell.Bad($"seed {failure.Seed}: {failure.Reason}")]));
-        }
-
+        renderer.ShowLines(summary.Failures.Take(10).Select(failure => $"seed {failure.Seed}: {failure.Reason}"), Tone.Bad);
         if (summary.Failures.Count > 10)
         {
             renderer.Show(new Output.Line([$"and {summary.Failures.Count - 10} more {(summary.Failures.Count == 11 ? "seed" : "seeds")}"]));
@@ -145,11 +137,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
             renderer.Show(new Output.Line([Cell.Warn($"In {Counted.Of(summary.Outside, "run")} it was no longer true that {scenario.Assumption!.Claim}: nothing is judged there.")]));
         }
 
-        foreach (var estimate in summary.Estimates)
-        {
-            renderer.Show(new Output.Line([EstimateText.SentenceOf(estimate)]));
-        }
-
+        renderer.ShowLines(summary.Estimates.Select(EstimateText.SentenceOf));
         Warn(Undecided.Untested(PropertiesOf(scenario, options), summary.WithoutEvidence));
         Warn(Undecided.Of(scenario, summary));
         if (summary.Failures.IsEmpty && summary.Runs > summary.Outside
@@ -299,13 +287,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
         };
     }
 
-    private void Warn(Seq<string> sentences)
-    {
-        foreach (var sentence in sentences)
-        {
-            renderer.Show(new Output.Line([Cell.Warn(sentence)]));
-        }
-    }
+    private void Warn(Seq<string> sentences) => renderer.ShowLines(sentences, Tone.Warn);
 
     private void Line(TimeSpan elapsed, string line)
     {

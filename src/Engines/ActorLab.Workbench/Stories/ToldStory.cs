@@ -34,11 +34,7 @@ internal static class ToldStory
             Command = $"lab replay {string.Join(' ', paths.Select(DiagramOutputs.Quoted))}",
         };
         renderer.Show(new Output.Line([Cell.Warn($"{why.TrimEnd('.')}. This is what was recorded:")]));
-        foreach (var line in story.Words)
-        {
-            renderer.Show(new Output.Line([line]));
-        }
-
+        renderer.ShowLines(story.Words);
         if (DiagramOutputs.AnyWanted(parsed))
         {
             DiagramOutputs.Show(parsed, picture, renderer);

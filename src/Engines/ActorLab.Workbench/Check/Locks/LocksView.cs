@@ -84,10 +84,7 @@ internal sealed class LocksView(IRenderer renderer)
         var lines = verdict.Story is not { } story ? [verdict.Error ?? ""]
             : details ? story.ToString().Split('\n').Where(line => line.Length > 0)
             : ShortStory.Lines(story);
-        foreach (var line in lines)
-        {
-            renderer.Show(new Output.Line([line]));
-        }
+        renderer.ShowLines(lines);
     }
 
     private void ShowEnd(IReadOnlyList<LockRow> rows)

@@ -11,18 +11,11 @@ internal static class IsolationView
     public static void Show(IsolationReport report, IRenderer renderer)
     {
         Line(Toned(report.Headline, report.Passes));
-        foreach (var remark in report.Remarks)
-        {
-            Line(Cell.Warn(remark));
-        }
-
+        renderer.ShowLines(report.Remarks, Tone.Warn);
         foreach (var anomaly in report.Relevant)
         {
             Line(Cell.Strong(IsolationReport.TitleOf(anomaly)));
-            foreach (var line in Explain(report, anomaly))
-            {
-                Line($"  {line}");
-            }
+            renderer.ShowLines(Explain(report, anomaly).Select(line => $"  {line}"));
         }
 
         if (report.Level is null)
