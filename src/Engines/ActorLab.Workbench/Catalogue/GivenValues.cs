@@ -20,13 +20,7 @@ internal static class GivenValues
             throw new BadInput(Suggest.Unknown($"parameter of {name}", unknown, parameters.Select(known => known.Name)));
         }
 
-        try
-        {
-            return new ScenarioArguments(name, parameters, Map.Of<string, int>([.. values.Select(pair => (pair.Key, pair.Value))]));
-        }
-        catch (FormatException error)
-        {
-            throw new BadInput(error.Message);
-        }
+        return BadInputs.FromFormat(() =>
+            new ScenarioArguments(name, parameters, Map.Of<string, int>([.. values.Select(pair => (pair.Key, pair.Value))])));
     }
 }

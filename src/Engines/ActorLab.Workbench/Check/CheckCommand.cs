@@ -170,17 +170,7 @@ internal static class CheckCommand
         return result.Verdicts.Select(verdict => verdict.ToVerdict()).Append(ofSearch).Worst();
     }
 
-    private static T Refused<T>(Func<T> check)
-    {
-        try
-        {
-            return check();
-        }
-        catch (Exception error) when (error is ArgumentException or NotSupportedException)
-        {
-            throw new BadInput(error.Message);
-        }
-    }
+    private static T Refused<T>(Func<T> check) => BadInputs.From(check, error => error is ArgumentException or NotSupportedException);
 
     private static CheckOptions OptionsOf(ParseResult parsed, CheckTarget target, string name)
     {

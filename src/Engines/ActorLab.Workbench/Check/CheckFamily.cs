@@ -50,14 +50,7 @@ public sealed record CheckFamily(
         }
 
         var arguments = ArgumentsOf(Name, Parameters, values);
-        try
-        {
-            return Build(arguments, world);
-        }
-        catch (Exception error) when (error is FormatException or ArgumentException)
-        {
-            throw new BadInput(error.Message);
-        }
+        return BadInputs.FromFormatOrArgument(() => Build(arguments, world));
     }
 
     /// <summary>The parameters, filled in.</summary>

@@ -61,7 +61,7 @@ public static class HistoryFile
     {
         var known = ModelNamed(model);
         IWords words = known is KvStoreModel ? new StoreWords() : new ObjectWords(known);
-        return Refusing(() => Histories.Load(path, words, Histories.IsRegister(known), format, keyed));
+        return BadInputs.FromFormat(() => Histories.Load(path, words, Histories.IsRegister(known), format, keyed));
     }
 
     /// <summary>Also writes what follows <c>lab judge</c> to judge the file, such as <c>isolation --level serializable</c>.</summary>
@@ -85,7 +85,7 @@ public static class HistoryFile
 
     /// <summary>The judge that fits a file.</summary>
     /// <exception cref="BadInput">The file is missing or damaged, or no judge fits it.</exception>
-    internal static JudgeChoice ChoiceFor(string path, string format) => Refusing(() => Histories.Open(path, text =>
+    internal static JudgeChoice ChoiceFor(string path, string format) => BadInputs.FromFormat(() => Histories.Open(path, text =>
     {
         var name = SafeText.Shorten(path, 200);
         return JudgeChoice.For(HistoryText.Read(text, format, areTransactions: true)) switch
@@ -101,26 +101,15 @@ public static class HistoryFile
 
     /// <exception cref="BadInput">The file is missing or damaged.</exception>
     internal static FileHistory LoadPlain(string path, PlainJudge judge, string format = "auto", string keyed = KeyedValues.Auto) =>
-        Refusing(() => Histories.Load(path, new PlainWords(), judge.MayBeKeyed, format, keyed));
+        BadInputs.FromFormat(() => Histories.Load(path, new PlainWords(), judge.MayBeKeyed, format, keyed));
 
     /// <exception cref="BadInput">The file is missing or damaged.</exception>
-    internal static FileHistory LoadTransactions(string path, string format = "auto") => Refusing(() => TxnFile.Load(path, format));
+    internal static FileHistory LoadTransactions(string path, string format = "auto") =>
+        BadInputs.FromFormat(() => TxnFile.Load(path, format));
 
     /// <summary>For what had operations: a pipe or a device has no length.</summary>
     private static bool IsPipe(string path) =>
         (File.ResolveLinkTarget(path, returnFinalTarget: true) as FileInfo ?? new FileInfo(path)) is not { Exists: true, Length: > 0 };
-
-    private static T Refusing<T>(Func<T> load)
-    {
-        try
-        {
-            return load();
-        }
-        catch (FormatException error)
-        {
-            throw new BadInput(error.Message);
-        }
-    }
 
     internal sealed record ModelDescription(string Name, string Summary);
 }

@@ -83,19 +83,12 @@ internal static class LinearizableCommand
         FirstCollection.PostponeFor(path);
         var history = HistoryFile.LoadWithLines(path, name, parsed.GetRequiredValue(Format), parsed.GetRequiredValue(Keyed));
         using var signals = new StopSignals();
-        LinearizabilityResult result;
-        try
-        {
-            // Other models keep whole states, which the memory limit does not count: several keys at once could exhaust the machine.
-            var threads = model is ValueModel ? Environment.ProcessorCount : 1;
-            result = LinearizabilityChecker.Check(
-                history.History, model, new LinearizabilityOptions { TimeLimit = limit, Threads = threads, Cancellation = signals.Token });
-        }
-        catch (ArgumentException error)
-        {
-            throw new BadInput(error.Message);
-        }
 
+        // Other models keep whole states, which the memory limit does not count: several keys at once could exhaust the machine.
+        var threads = model is ValueModel ? Environment.ProcessorCount : 1;
+        var options = new LinearizabilityOptions { TimeLimit = limit, Threads = threads, Cancellation = signals.Token };
+        var result = BadInputs.From(
+            () => LinearizabilityChecker.Check(history.History, model, options), error => error is ArgumentException);
         return Show(
             new Judgement(history, model, result, CommandOf(parsed)) { Hint = HintOf(history.History, name, result) }, html,
             parsed.GetRequiredValue(Json),

@@ -46,17 +46,8 @@ internal sealed class Course(AlgorithmSet algorithms)
         }
     }
 
-    private static LessonPlan Read(Lesson lesson)
-    {
-        try
-        {
-            return LessonFile.Parse(lesson.Name, lesson.Text(), $"The lesson {lesson.Name}");
-        }
-        catch (FormatException e)
-        {
-            throw new BadInput(e.Message);
-        }
-    }
+    private static LessonPlan Read(Lesson lesson) =>
+        BadInputs.FromFormat(() => LessonFile.Parse(lesson.Name, lesson.Text(), $"The lesson {lesson.Name}"));
 
     private static LessonPlan? TryRead(Lesson lesson)
     {

@@ -21,17 +21,8 @@ public sealed record ScriptFile(int Format, string Scenario, Dictionary<string, 
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
     };
 
-    public GateScript ToScript()
-    {
-        try
-        {
-            return new GateScript(Seq.ToSeq(Steps.Where(step => !step.StartsWith('#')).Select(GateStep.Parse)));
-        }
-        catch (FormatException e)
-        {
-            throw new BadInput(e.Message);
-        }
-    }
+    public GateScript ToScript() =>
+        BadInputs.FromFormat(() => new GateScript(Seq.ToSeq(Steps.Where(step => !step.StartsWith('#')).Select(GateStep.Parse))));
 
     /// <summary>Reads a schedule; null for a file that is none.</summary>
     /// <exception cref="BadInput">It is one, and damaged.</exception>

@@ -13,16 +13,7 @@ internal static class StageCommand
         var family = FamilyOf(algorithms, file.Name);
         var scenario = Build(family, file.Values);
         var story = StoryReplay.Of(algorithms, file).Story;
-        GateScript script;
-        try
-        {
-            script = GateScript.Of(scenario, story);
-        }
-        catch (StagingFailed failed)
-        {
-            throw new BadInput(failed.Message);
-        }
-
+        var script = BadInputs.From(() => GateScript.Of(scenario, story), error => error is StagingFailed);
         return new StageRequest(family.Name, file.Values, scenario, script, Fails: file.Property is null, file.Property, file.Exit);
     }
 
@@ -89,32 +80,15 @@ internal static class StageCommand
         : request.Property is null ? !failed && verdicts.All(verdict => verdict.Kind != VerdictKind.Violated)
         : verdicts.Any(verdict => verdict.Property.Name == request.Property && verdict.Kind == VerdictKind.Violated);
 
-    public static PureStage Rehearse(StageRequest request, Action<int, GateStep> show)
-    {
-        try
-        {
-            return new PureStage(request.Scenario).Run(request.Script, show);
-        }
-        catch (StagingFailed failed)
-        {
-            throw new BadInput(failed.Message);
-        }
-    }
+    public static PureStage Rehearse(StageRequest request, Action<int, GateStep> show) =>
+        BadInputs.From(() => new PureStage(request.Scenario).Run(request.Script, show), error => error is StagingFailed);
 
     private static ScenarioFamily FamilyOf(AlgorithmSet algorithms, string name) => CheckFamily.Find(algorithms, name).Family
         ?? throw new BadInput($"{name} is a model over shared variables: it has no nodes, so nothing of it can be staged.");
 
-    private static Scenario Build(ScenarioFamily family, IReadOnlyDictionary<string, int> parameters)
-    {
-        try
-        {
-            return HistoryJudge.ForChecker(family, new ScenarioArguments(family.Name, family.Parameters, Map<string, int>.Empty.SetAll(parameters)));
-        }
-        catch (Exception e) when (e is FormatException or ArgumentException)
-        {
-            throw new BadInput(e.Message);
-        }
-    }
+    private static Scenario Build(ScenarioFamily family, IReadOnlyDictionary<string, int> parameters) => BadInputs.FromFormatOrArgument(
+        () => HistoryJudge.ForChecker(
+            family, new ScenarioArguments(family.Name, family.Parameters, Map<string, int>.Empty.SetAll(parameters))));
 
     public static void ShowStep(IRenderer renderer, int number, GateStep step) =>
         renderer.Show(new Output.Line([$"{number,3} {SafeText.Shorten($"{step}", 300)}"]));

@@ -25,17 +25,13 @@ public sealed record SimulationRequest(
     {
         var family = algorithms.Family(Name);
         var arguments = CheckFamily.ArgumentsOf(Name, family.Parameters, Values);
-        try
+        return BadInputs.FromFormatOrArgument(() =>
         {
             var scenario = family.Build(arguments);
             return DerivedCodec.WhyNot(scenario) is { } sentence
                 ? throw new BadInput(sentence)
                 : (scenario, OptionsFor(algorithms, family, scenario, arguments));
-        }
-        catch (Exception error) when (error is FormatException or ArgumentException)
-        {
-            throw new BadInput(error.Message);
-        }
+        });
     }
 
     private SimulationOptions OptionsFor(AlgorithmSet algorithms, ScenarioFamily family, Scenario scenario, ScenarioArguments arguments)
