@@ -163,7 +163,7 @@ public sealed class FigureTests
         var parts = XDocument.Parse(svg).Root!.Elements().ToLookup(element => element.Name.LocalName);
         var rules = ReportPage.Resource("figure/figure.css").Split('\n')
             .Where(rule => rule.StartsWith(".figure", StringComparison.Ordinal));
-        Assert.Equal(ReportPage.Colours + string.Join('\n', rules), parts["style"].Single().Value);
+        Assert.Equal(ReportPage.Resource("base/colours.css") + string.Join('\n', rules), parts["style"].Single().Value);
 
         var figures = FiguresOf(name);
         var titles = Course[name]!.List("shows").Texts("shows");

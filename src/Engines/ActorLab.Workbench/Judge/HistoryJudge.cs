@@ -50,10 +50,10 @@ internal abstract class HistoryJudge(string name, string claim)
 
     public abstract HistoryJudgement Judge(History history);
 
-    /// <summary>Judges the whole history of a run on real processes, which may have a million operations.</summary>
-    public HistoryVerdict Explain(History history, CancellationToken stopped = default) => Examine(history, stopped).Verdict;
-
-    /// <summary><see cref="Explain"/>, with a picture of the failure and the history as a file needs it.</summary>
+    /// <summary>
+    /// Judges the whole history of a run on real processes, which may have a million operations. The verdict comes with a picture of the
+    /// failure, and with the history as a file needs it.
+    /// </summary>
     public abstract Examined Examine(History history, CancellationToken stopped = default);
 
     /// <summary>Judges the history of a running cluster while it grows.</summary>

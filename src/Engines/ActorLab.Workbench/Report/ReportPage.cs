@@ -33,9 +33,6 @@ internal sealed partial record ReportPage(string Title, params IReadOnlyList<Rep
     /// <summary>Takes secrets out of every text but those of a diagram; null for a page that has nothing of the user's.</summary>
     public Secrets? Secrets { get; init; } = Secrets.OfProcess;
 
-    /// <summary>The names of the colours, which all pages share.</summary>
-    public static string Colours => Resource("base/colours.css");
-
     private static string Style => field ??= new WebBundler(Resource).Style("report/report.css");
 
     /// <summary>All that comes before the body.</summary>

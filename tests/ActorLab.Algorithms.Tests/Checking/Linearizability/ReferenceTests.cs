@@ -21,7 +21,7 @@ public sealed class ReferenceTests
             var history = HistoryGenerator.Of(seed, shape);
             for (var corruptions = seed % 4; corruptions > 0; corruptions--)
             {
-                history = HistoryGenerator.Corrupt((seed * 10L) + corruptions, history);
+                history = CorruptedHistory.Of((seed * 10L) + corruptions, history);
             }
 
             var result = LinearizabilityChecker.Check(history, model);

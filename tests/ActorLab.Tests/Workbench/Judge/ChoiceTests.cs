@@ -111,8 +111,10 @@ public sealed class ChoiceTests : IDisposable
         examined.Save(File);
         Assert.Contains("\"f\":\"Address\"", await System.IO.File.ReadAllTextAsync(File), StringComparison.Ordinal);
         Assert.Equal((1, ""), await Run("FILE"));
-        Assert.Equal(HistoryStanding.Holds, LinearizabilityJudge.OfStore.Explain(new History(history.Operations.Take(3))).Standing);
-        Assert.Equal(HistoryStanding.Undecided, LinearizabilityJudge.OfStore.Explain(new History(history.Operations.Slice(1, 1))).Standing);
+        Assert.Equal(
+            HistoryStanding.Holds, LinearizabilityJudge.OfStore.Examine(new History(history.Operations.Take(3))).Verdict.Standing);
+        Assert.Equal(
+            HistoryStanding.Undecided, LinearizabilityJudge.OfStore.Examine(new History(history.Operations.Slice(1, 1))).Verdict.Standing);
     }
 
     [Theory]

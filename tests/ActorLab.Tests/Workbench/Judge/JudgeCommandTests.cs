@@ -209,7 +209,7 @@ public sealed class JudgeCommandTests : IDisposable
         {
             var shape = new HistoryShape("kv-store") { Operations = 40, Keys = 2, Writes = 0.3, Unknown = 0.1, Failed = 0.05 };
             var history = HistoryGenerator.Of(seed, shape);
-            history = seed % 2 == 0 ? HistoryGenerator.Corrupt(seed, history) : history;
+            history = seed % 2 == 0 ? CorruptedHistory.Of(seed, history) : history;
             var file = Path.Combine(_folder.FullName, "history.jsonl");
             HistoryFile.Save(file, history);
             var loaded = HistoryFile.Load(file, "kv-store");
