@@ -92,7 +92,7 @@ internal static class BenchCommand
         return Build("failover", "From kill -9 of the leader to the next acknowledged write.", [nodes, trials, store, seed, against], (parsed, stopped) =>
             FailoverBench.Run(
                 start,
-                parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(trials), parsed.GetRequiredValue(store), parsed.GetRequiredValue(seed),
+                EnoughToLoseOne(parsed, nodes), parsed.GetRequiredValue(trials), parsed.GetRequiredValue(store), parsed.GetRequiredValue(seed),
                 parsed.GetRequiredValue(against) == "etcd", Renderer(), stopped));
     }
 
@@ -106,7 +106,7 @@ internal static class BenchCommand
             EnduranceBench.Run(
                 start,
                 new EnduranceBench.Plan(
-                    parsed.GetRequiredValue(nodes), parsed.GetRequiredValue(writes), parsed.GetRequiredValue(keys), parsed.GetRequiredValue(missed),
+                    EnoughToLoseOne(parsed, nodes), parsed.GetRequiredValue(writes), parsed.GetRequiredValue(keys), parsed.GetRequiredValue(missed),
                     parsed.GetRequiredValue(store), parsed.GetRequiredValue(against) == "etcd"),
                 Renderer(), stopped));
     }
@@ -205,6 +205,10 @@ internal static class BenchCommand
     }
 
     private static Option<int> Nodes(int otherwise) => Switches.Number("--nodes", "How many nodes", otherwise, 1, 9);
+
+    private static int EnoughToLoseOne(ParseResult parsed, Option<int> nodes) => parsed.GetRequiredValue(nodes) is >= 3 and var count
+        ? count
+        : throw new BadInput("This benchmark kills a node, so it needs --nodes 3 or more to keep a majority.");
 
     private static Option<string> Store() => Switches.Choice("--store", "Where nodes keep their disks", "sqlite", "sqlite", "memory");
 

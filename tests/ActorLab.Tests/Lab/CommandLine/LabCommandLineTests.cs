@@ -67,6 +67,8 @@ public sealed class LabCommandLineTests
     [InlineData("up now", "lab up cannot use \"now\": see lab up --help.")]
     [InlineData("down --data=x --port=9110", "--data and --port both name a lab: give one of them.")]
     [InlineData("bench", "lab bench needs a benchmark: raft, failover, endurance, idle, start, check, simulate, judge, pbft, tx, seeded, bugs.")]
+    [InlineData("bench failover --nodes 1", "This benchmark kills a node")]
+    [InlineData("bench endurance --nodes 2", "This benchmark kills a node")]
     [InlineData("bench raft --clients=1,x", "--clients needs numbers from 1 to 10000 separated by commas")]
     public async Task Bad_input_is_one_sentence_and_exit_code_2(string line, string sentence)
     {
