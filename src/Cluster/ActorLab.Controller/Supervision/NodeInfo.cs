@@ -51,4 +51,6 @@ public sealed record UnexpectedEnd(string Node, int ExitCode, IReadOnlyList<stri
 {
     /// <inheritdoc cref="NodeInfo.EndedBecause"/>
     internal NodeEnding? Because { get; init; }
+
+    internal TimeSpan Uptime { get; init; }
 }

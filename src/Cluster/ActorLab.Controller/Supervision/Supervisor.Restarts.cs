@@ -88,5 +88,6 @@ public sealed partial class Supervisor
         EndedUnexpectedly?.Invoke(new UnexpectedEnd(slot.Name, process.Exited.Result, process.LastLines)
         {
             Because = slot.EndsBecause ?? NodeProcess.DowningIn(process.LastLines),
+            Uptime = DateTimeOffset.Now - process.Started,
         });
 }

@@ -141,8 +141,7 @@ internal abstract class ProcessRunNodes : IRunNodes, IDisposable
             return;
         }
 
-        var uptime = DateTimeOffset.Now - Supervisor[end.Node].Started ?? TimeSpan.Zero;
-        _backoffs.GetOrAdd(end.Node, _ => new()).Ended(_clock.Elapsed, uptime);
+        _backoffs.GetOrAdd(end.Node, _ => new()).Ended(_clock.Elapsed, end.Uptime);
         if (!IsExcused(end))
         {
             var node = end.Node;

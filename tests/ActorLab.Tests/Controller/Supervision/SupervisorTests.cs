@@ -62,6 +62,7 @@ public sealed class SupervisorTests : IDisposable
 
         Assert.Equal(("n1", 7), (end.Node, end.ExitCode));
         Assert.Contains("last words", end.LastLines);
+        Assert.True(end.Uptime > TimeSpan.Zero);
         Assert.Equal((NodeLife.Failed, "exit code 7"), (supervisor["n1"].Life, supervisor["n1"].LastEnd));
     }
 
