@@ -1,5 +1,6 @@
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
@@ -8,22 +9,13 @@ internal sealed class ActorCommands(IInspectedCluster cluster)
 {
     public IReadOnlyList<Command> All =>
     [
-        new Command("stats", "Each node's restarts by supervisors, dead letters and fullest mailboxes.")
-        {
-            Example = "actor stats",
-            OnlyReads = true,
-            Handler = Stats,
-        },
-        new Command("crash", "Makes one actor throw an exception, so that its supervisor decides what happens.")
-        {
-            Parameters =
-            [
-                Parameter.Text("path", "a path from actor hierarchy", 1_000),
-                Parameter.Node("node", "where it lives; the first node that has it if omitted").AsSwitch(),
-            ],
-            Example = "actor crash /user/display --node n2",
-            Handler = Crash,
-        },
+        FaultSyntax.Reading("actor stats", "Each node's restarts by supervisors, dead letters and fullest mailboxes.")
+            with { Handler = Stats },
+        FaultSyntax.Of(
+            "actor crash /user/display --node n2", "Makes one actor throw an exception, so that its supervisor decides what happens.",
+            Parameter.Text("path", "a path from actor hierarchy", 1_000),
+            Parameter.Node("node", "where it lives; the first node that has it if omitted").AsSwitch())
+            with { Handler = Crash },
     ];
 
     private async Task Stats(CommandContext c, CancellationToken stopped) => c.Table(

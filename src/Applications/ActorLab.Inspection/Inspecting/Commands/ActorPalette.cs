@@ -10,30 +10,16 @@ internal sealed class ActorPalette(IAkkaSurvey akka)
 {
     public Palette Palette => new("actor", "The nodes' actors: their tree, the singletons, and dead letters.",
     [
-        new Command("hierarchy", "Shows the live actors of a node as a tree.")
-        {
-            Parameters =
-            [
-                Parameter.Node("node", "whose; the first running node's if omitted").AsSwitch(),
-                Parameter.Text("start", "the path to begin at", 1_000).AsSwitch().Or("/user").Short('s'),
-                Parameter.Integer("depth", "how many levels below it").AsSwitch().Between(0, 100).Or(4).Short('d'),
-            ],
-            Example = "actor hierarchy --start /system --depth 1",
-            OnlyReads = true,
-            Handler = Hierarchy,
-        },
-        new Command("singletons", "Shows where each cluster singleton lives, sharding's coordinators included.")
-        {
-            Example = "actor singletons",
-            OnlyReads = true,
-            Handler = Singletons,
-        },
-        new Command("dead-letters", "Counts the messages that reached no actor, since each node started.")
-        {
-            Example = "actor dead-letters",
-            OnlyReads = true,
-            Handler = DeadLetters,
-        },
+        FaultSyntax.Reading(
+            "actor hierarchy --start /system --depth 1", "Shows the live actors of a node as a tree.",
+            Parameter.Node("node", "whose; the first running node's if omitted").AsSwitch(),
+            Parameter.Text("start", "the path to begin at", 1_000).AsSwitch().Or("/user").Short('s'),
+            Parameter.Integer("depth", "how many levels below it").AsSwitch().Between(0, 100).Or(4).Short('d'))
+            with { Handler = Hierarchy },
+        FaultSyntax.Reading("actor singletons", "Shows where each cluster singleton lives, sharding's coordinators included.")
+            with { Handler = Singletons },
+        FaultSyntax.Reading("actor dead-letters", "Counts the messages that reached no actor, since each node started.")
+            with { Handler = DeadLetters },
     ]);
 
     /// <summary>People paste paths from logs, with an address in front and an incarnation after them.</summary>

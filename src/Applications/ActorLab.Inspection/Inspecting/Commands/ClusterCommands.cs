@@ -1,6 +1,7 @@
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
@@ -9,13 +10,10 @@ internal sealed class ClusterCommands(IInspectedCluster cluster)
 {
     public IReadOnlyList<Command> All =>
     [
-        new Command("show", "The members as one node sees them.")
-        {
-            Parameters = [Parameter.Node("node", "whose view to show; the best-connected node's if omitted").AsSwitch()],
-            Example = "cluster show",
-            OnlyReads = true,
-            Handler = Show,
-        },
+        FaultSyntax.Reading(
+            "cluster show", "The members as one node sees them.",
+            Parameter.Node("node", "whose view to show; the best-connected node's if omitted").AsSwitch())
+            with { Handler = Show },
         Reading("explain", "Says what the cluster is waiting for.", Explain),
         Reading("gossip", "Who has seen the newest gossip, and who blocks convergence.", Gossip),
         Reading("heartbeats", "Each failure detector: the time since the last heartbeat, and phi.", Heartbeats),
@@ -51,7 +49,7 @@ internal sealed class ClusterCommands(IInspectedCluster cluster)
     {
         List<NodeSnapshot> snapshots = [.. frame.Nodes.Where(node => !node.IsStale).Select(node => node.View).OfType<NodeSnapshot>()];
         var running = frame.Nodes.Where(node => node.Life is NodeState.Running or NodeState.Silent).Select(node => node.Name);
-        return snapshots.Count > 0 ? snapshots : throw Lab.IAkkaSurvey.NoAnswer(running);
+        return snapshots.Count > 0 ? snapshots : throw IAkkaSurvey.NoAnswer(running);
     }
 
     private static IEnumerable<string> DutiesOf(string node, NodeSnapshot view)

@@ -1,6 +1,7 @@
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
@@ -9,18 +10,8 @@ internal sealed class RemotePalette(IInspectedCluster cluster)
 {
     public Palette Palette => new("remote", "Akka.Remote: connections, errors and quarantines.",
     [
-        new Command("stats", "Counts each node's remoting events since it started.")
-        {
-            Example = "remote stats",
-            OnlyReads = true,
-            Handler = Stats,
-        },
-        new Command("refused", "Lists the peers that each node has quarantined or gated.")
-        {
-            Example = "remote refused",
-            OnlyReads = true,
-            Handler = Refused,
-        },
+        FaultSyntax.Reading("remote stats", "Counts each node's remoting events since it started.") with { Handler = Stats },
+        FaultSyntax.Reading("remote refused", "Lists the peers that each node has quarantined or gated.") with { Handler = Refused },
     ]);
 
     private async Task Stats(CommandContext c, CancellationToken stopped)

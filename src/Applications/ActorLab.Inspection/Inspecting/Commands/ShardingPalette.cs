@@ -14,45 +14,37 @@ internal sealed class ShardingPalette(IAkkaSurvey akka)
 
     public Palette Palette => new("cluster-sharding", "Akka.Cluster.Sharding: regions, shards and entities.",
     [
-        new Command("show-regions", "Lists the shard regions of all nodes.")
-        {
-            Example = "cluster-sharding show-regions",
-            OnlyReads = true,
-            Handler = async (c, stopped) =>
-            {
-                var regions = await Regions(c, null, stopped).ConfigureAwait(false);
-                c.Table(["region", "node", Column.Right("shards"), Column.Right("entities")], regions.Select(one => new Cell[]
-                {
-                    Cell.Strong(one.Region.Name), one.Node, one.Region.Shards.Count, one.Region.Shards.Sum(shard => shard.Entities),
-                }));
-            },
-        },
-        new Command("region-stats", "Shows where each shard of a region lives, and how many entities it has.")
-        {
-            Parameters = [Region],
-            Example = "cluster-sharding region-stats entities",
-            OnlyReads = true,
-            Handler = async (c, stopped) => c.Table(
-                ["shard", "node", Column.Right("entities")],
-                (await Shards(c, stopped).ConfigureAwait(false))
-                    .Select(one => new Cell[] { one.Shard.Id, one.Node, one.Shard.Entities })),
-        },
-        new Command("show-entities", "Lists the live entities of a region, up to 10,000 of each shard.")
-        {
-            Parameters = [Region],
-            Example = "cluster-sharding show-entities entities",
-            OnlyReads = true,
-            Handler = async (c, stopped) => c.Table(
-                ["entity", "shard", "lives on"],
-                (await Shards(c, stopped).ConfigureAwait(false))
-                    .SelectMany(one => one.Shard.Names, (one, name) => (Name: name, one.Node, one.Shard.Id))
-                    .GroupBy(one => one.Name).OrderBy(same => same.Key, StringComparer.Ordinal).Select(same => new Cell[]
-                    {
-                        same.Key, string.Join(" and ", same.Select(one => one.Id).Distinct()),
-                        new(string.Join(" and ", same.Select(one => one.Node)), same.Count() == 1 ? Tone.Good : Tone.Bad),
-                    })),
-        },
+        FaultSyntax.Reading("cluster-sharding show-regions", "Lists the shard regions of all nodes.") with { Handler = ShowRegions },
+        FaultSyntax.Reading(
+            "cluster-sharding region-stats entities", "Shows where each shard of a region lives, and how many entities it has.", Region)
+            with { Handler = ShowShards },
+        FaultSyntax.Reading(
+            "cluster-sharding show-entities entities", "Lists the live entities of a region, up to 10,000 of each shard.", Region)
+            with { Handler = ShowEntities },
     ]);
+
+    private async Task ShowRegions(CommandContext c, CancellationToken stopped)
+    {
+        var regions = await Regions(c, null, stopped).ConfigureAwait(false);
+        c.Table(["region", "node", Column.Right("shards"), Column.Right("entities")], regions.Select(one => new Cell[]
+        {
+            Cell.Strong(one.Region.Name), one.Node, one.Region.Shards.Count, one.Region.Shards.Sum(shard => shard.Entities),
+        }));
+    }
+
+    private async Task ShowShards(CommandContext c, CancellationToken stopped) => c.Table(
+        ["shard", "node", Column.Right("entities")],
+        (await Shards(c, stopped).ConfigureAwait(false)).Select(one => new Cell[] { one.Shard.Id, one.Node, one.Shard.Entities }));
+
+    private async Task ShowEntities(CommandContext c, CancellationToken stopped) => c.Table(
+        ["entity", "shard", "lives on"],
+        (await Shards(c, stopped).ConfigureAwait(false))
+            .SelectMany(one => one.Shard.Names, (one, name) => (Name: name, one.Node, one.Shard.Id))
+            .GroupBy(one => one.Name).OrderBy(same => same.Key, StringComparer.Ordinal).Select(same => new Cell[]
+            {
+                same.Key, string.Join(" and ", same.Select(one => one.Id).Distinct()),
+                new(string.Join(" and ", same.Select(one => one.Node)), same.Count() == 1 ? Tone.Good : Tone.Bad),
+            }));
 
     private async Task<List<(string Node, RegionLine Region)>> Regions(CommandContext c, string? listed, CancellationToken stopped)
     {
