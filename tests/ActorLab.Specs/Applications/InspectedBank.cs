@@ -95,7 +95,8 @@ internal sealed class InspectedBank(string settings = "") : IAsyncDisposable
     public async Task<string> Type(string line)
     {
         var cluster = new InProcessCluster(Look, name => _nodes.Find(node => node.Name == name)?.View);
-        var palettes = new PaletteSet(new InspectorPalettes(cluster).All);
+        var inspector = new InspectorPalettes(cluster);
+        var palettes = new PaletteSet([inspector.Cluster, inspector.Actor, inspector.Sharding, inspector.Remote]);
         var call = CommandLine.Parse(CommandLine.Split(line), palettes);
         var command = palettes.Find(call.Palette, call.Command).Command;
         var outputs = new List<Output>();

@@ -13,7 +13,5 @@ internal sealed class InspectorPalettes(IInspectedCluster cluster)
 
     public Palette Remote => new RemotePalette(cluster).Palette;
 
-    public IReadOnlyList<Palette> All => [Cluster, Actor, Sharding, Remote];
-
     public static Palette With(Palette palette, IEnumerable<Command> more) => palette with { Commands = [.. palette.Commands, .. more] };
 }
