@@ -107,6 +107,9 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
             : throw new BadInput($"{Path.GetFileName(library)} is not a .NET program with its runtimeconfig.json beside it: "
                 + "name the project that has the Main method.");
 
+    public static bool HasAssembly(string library, string assembly) =>
+        File.Exists(Path.Combine(Path.GetDirectoryName(library)!, $"{assembly}.dll"));
+
     /// <summary>A program that a description names, in its own project's output if that is still there: see Programs.targets.</summary>
     /// <inheritdoc cref="RequireProgram" path="/exception"/>
     public static string OriginalOf(string copy, string description)

@@ -116,8 +116,8 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
                 : RedisUse.None,
             HasSetUp = described?.Manifest.HasSetUp == true,
             HasCluster = (described is null && request.Draft is null)
-                || programs.Exists(one => Has(one, "Akka")),
-            HasDiscovery = !request.ForcesSeeds && programs.TrueForAll(one => Has(one, "Akka.Management")),
+                || programs.Exists(one => AppBuild.HasAssembly(one.Path, "Akka")),
+            HasDiscovery = !request.ForcesSeeds && programs.TrueForAll(one => AppBuild.HasAssembly(one.Path, "Akka.Management")),
             Demands = described?.Manifest.Demands ?? new(),
         };
         Lab.Secrets.Keep(GivenSecrets.Of(application));
@@ -223,9 +223,6 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
             parts["count"].Success ? int.Parse(parts["count"].Value, System.Globalization.CultureInfo.InvariantCulture) : null,
             parts["roles"].Value.Split(',', StringSplitOptions.RemoveEmptyEntries));
     }
-
-    private static bool Has(ProgramManifest program, string assembly) =>
-        File.Exists(Path.Combine(Path.GetDirectoryName(program.Path)!, $"{assembly}.dll"));
 
     /// <summary>An older description speaks for itself. An older program takes the place of the one with its name in this one.</summary>
     private async Task<Application> OlderBuild(string path, int? nodes, Action<string> progress, CancellationToken stopped)

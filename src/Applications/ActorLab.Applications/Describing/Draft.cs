@@ -52,7 +52,7 @@ internal sealed class Draft
     {
         _composition = composition;
         Notes = [.. composition.Notes];
-        HasCluster = composition.Programs.Exists(one => Has(libraries[one.Project], "Akka.Cluster"));
+        HasCluster = composition.Programs.Exists(one => AppBuild.HasAssembly(libraries[one.Project], "Akka.Cluster"));
         var programs = composition.Programs.FindAll(one => CanRun(one.Name, libraries[one.Project]));
         if (programs.Count == 0)
         {
@@ -165,9 +165,6 @@ internal sealed class Draft
         return merged;
     }
 
-    private static bool Has(string library, string assembly) =>
-        File.Exists(Path.Combine(Path.GetDirectoryName(library)!, $"{assembly}.dll"));
-
     /// <summary>A secret is known only by its looks, so the user must be able to see a wrong guess.</summary>
     private void NoteStandIns()
     {
@@ -196,7 +193,7 @@ internal sealed class Draft
     /// <summary>Either all nodes are members of one Akka.NET cluster, or none uses Akka.NET.</summary>
     private bool CanRun(string name, string library)
     {
-        var canRun = HasCluster ? Has(library, "Akka.Cluster") : !Has(library, "Akka");
+        var canRun = HasCluster ? AppBuild.HasAssembly(library, "Akka.Cluster") : !AppBuild.HasAssembly(library, "Akka");
         if (!canRun)
         {
             Notes.Add($"{name} is left out, because {(HasCluster ? "it is not a member of the cluster" : "its Akka.NET has no cluster")}.");
@@ -232,7 +229,7 @@ internal sealed class Draft
         var group = new DraftGroup(program.Project, library, count) { Arguments = arguments };
         foreach (var (name, value) in program.Variables.Where(one => !ProgramSettings.IsLeftToLab(one.Key)).Concat(given.Environment))
         {
-            group.Variables[name] = _settings.Of(name, value, Has(library, "Npgsql"));
+            group.Variables[name] = _settings.Of(name, value, AppBuild.HasAssembly(library, "Npgsql"));
         }
 
         return group;
