@@ -84,8 +84,7 @@ internal sealed class StoryJudge
     private string? WhyNoDeadlock(int[] last)
     {
         var steps = new Successors(_space);
-        steps.From(last, Successors.Of(_space, last));
-        _space.Steps(last, steps, learn: true);
+        steps.Load(last);
         return !_space.IsEnd(steps) ? "something can still happen in its last world"
             : _space.ValidEnd is { } isValid && Holds(isValid, last) == true ? "its last world is a valid end"
             : null;
@@ -189,8 +188,7 @@ internal sealed class StoryJudge
     /// <summary>The steps out of a world: what they are called, whether they change it, whether they lead to the next one.</summary>
     private List<(int Label, bool Moves, bool IsTaken)> StepsOf(int[] world, int[] next, Successors successors)
     {
-        successors.From(world, Successors.Of(_space, world));
-        _space.Steps(world, successors, learn: true);
+        successors.Load(world);
         var steps = new List<(int, bool, bool)>();
         for (var step = 0; step < successors.Count; step++)
         {

@@ -17,11 +17,9 @@ internal static class CommuteCheck
         var successors = new Successors(space);
         var queue = new Queue<int[]>();
         var seen = new HashSet<Fingerprint>();
-        Span<int> nothing = new int[space.Slots];
-        successors.From(nothing, Successors.Of(space, nothing));
-        space.Starts(successors);
+        successors.LoadStarts();
         var starts = Fingerprints(successors);
-        Enqueue(successors, queue, seen);
+        successors.EnqueueUnseen(queue, seen);
         var first = queue.FirstOrDefault(); // There is none where every boot throws.
         foreach (var start in symmetry ? queue.ToArray() : [])
         {
@@ -36,8 +34,8 @@ internal static class CommuteCheck
         for (var count = 0; count < Worlds && !cancellation.IsCancellationRequested && queue.TryDequeue(out var world); count++)
         {
             Judge(space, world, successors, symmetry);
-            StepsOut(space, world, successors);
-            Enqueue(successors, queue, seen);
+            successors.Load(world);
+            successors.EnqueueUnseen(queue, seen);
         }
 
         if (space.HasNormalForm && first is not null)
@@ -56,7 +54,7 @@ internal static class CommuteCheck
         for (var count = 0; count < Worlds && !cancellation.IsCancellationRequested; count++)
         {
             Judge(space, world, successors, symmetry: false);
-            var next = StepsOut(space, world, successors)
+            var next = StepsOut(world, successors)
                 .Where(one => !one.AsSpan().SequenceEqual(world) && verifier.IsInside(one)).ToList();
             if (next.Count == 0)
             {
@@ -77,10 +75,10 @@ internal static class CommuteCheck
 
         if (space.HasNormalForm)
         {
-            var next = StepsOut(space, world, successors);
+            var next = StepsOut(world, successors);
             var expected = next.Select(one => Successors.Of(space, Normal(space, one))).Order(Comparer).ToList();
             var normal = Normal(space, world);
-            var shifted = StepsOut(space, normal, successors);
+            var shifted = StepsOut(normal, successors);
             Require(
                 shifted.Select(one => Successors.Of(space, Normal(space, one))).Order(Comparer).SequenceEqual(expected),
                 $"The normalisation of {space.Name} does not commute with its steps: from a shifted world other steps are "
@@ -99,11 +97,11 @@ internal static class CommuteCheck
     /// <exception cref="ArgumentException">They are not.</exception>
     public static void RequireSameSteps(StateSpace space, int[] world, Successors successors)
     {
-        var next = StepsOut(space, world, successors);
+        var next = StepsOut(world, successors);
         foreach (var renaming in Permutations.OfNeighbours(space.Interchangeable))
         {
             var expected = next.Select(one => Successors.Of(space, Renamed(space, renaming, one))).Order(Comparer).ToList();
-            StepsOut(space, Renamed(space, renaming, world), successors);
+            successors.Load(Renamed(space, renaming, world));
             Require(
                 Fingerprints(successors).Order(Comparer).SequenceEqual(expected),
                 $"{space.Name} is not symmetric: from a world with its interchangeable nodes renamed other steps are possible.");
@@ -140,10 +138,9 @@ internal static class CommuteCheck
         return normal;
     }
 
-    private static List<int[]> StepsOut(StateSpace space, int[] world, Successors successors)
+    private static List<int[]> StepsOut(int[] world, Successors successors)
     {
-        successors.From(world, Successors.Of(space, world));
-        space.Steps(world, successors, learn: true);
+        successors.Load(world);
         return [.. Enumerable.Range(0, successors.Count).Where(step => !successors.HasFailedAt(step))
             .Select(step => successors.Build(step).ToArray())];
     }
@@ -152,17 +149,6 @@ internal static class CommuteCheck
     [
         .. Enumerable.Range(0, successors.Count).Where(step => !successors.HasFailedAt(step)).Select(successors.FingerprintAt),
     ];
-
-    private static void Enqueue(Successors successors, Queue<int[]> queue, HashSet<Fingerprint> seen)
-    {
-        for (var step = 0; step < successors.Count; step++)
-        {
-            if (!successors.HasFailedAt(step) && seen.Add(successors.FingerprintAt(step)))
-            {
-                queue.Enqueue(successors.Build(step).ToArray());
-            }
-        }
-    }
 
     private static void Require(bool commutes, string sentence)
     {

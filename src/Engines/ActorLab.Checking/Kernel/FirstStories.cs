@@ -53,15 +53,12 @@ internal sealed class FirstStories
     /// <param name="cancellation">Ends the search; then stories are those that the exploration found.</param>
     public void Search(CancellationToken cancellation)
     {
-        Span<int> nothing = new int[_space.Slots];
-        _successors.From(nothing, Successors.Of(_space, nothing));
-        _space.Starts(_successors);
+        _successors.LoadStarts();
         Take(-1);
         while (!cancellation.IsCancellationRequested && (_wanted.Count > 0 || _wantsFailure || _wantsDeadlock)
             && _seen.Count <= MostWorlds && _queue.TryDequeue(out var next))
         {
-            _successors.From(next.World, Successors.Of(_space, next.World));
-            _space.Steps(next.World, _successors, learn: true);
+            _successors.Load(next.World);
             if (_wantsDeadlock && _space.IsEnd(_successors) && !_verifier.IsValidEnd(next.World))
             {
                 _wantsDeadlock = false;

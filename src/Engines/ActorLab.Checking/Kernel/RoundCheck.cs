@@ -35,27 +35,14 @@ internal sealed class RoundCheck(RoleSpace space)
         var verifier = new Verifier(space, [.. space.Properties.Select(_ => true)]);
         var queue = new Queue<int[]>();
         var seen = new HashSet<Fingerprint>();
-        int[] nothing = new int[space.Slots];
-        successors.From(nothing, Successors.Of(space, nothing));
-        space.Starts(successors);
-        Enqueue();
+        successors.LoadStarts();
+        successors.EnqueueUnseen(queue, seen);
         for (var count = 0; count < SampleOfWorlds && !cancellation.IsCancellationRequested && queue.TryDequeue(out var world); count++)
         {
             check.IsTrue(world, verifier, learn: true);
             successors.From(world, Successors.Of(space, world));
             _ = space.IsAmidRound(world) ? space.AllDeliveries(world, successors, learn: true) : space.Steps(world, successors, learn: true);
-            Enqueue();
-        }
-
-        void Enqueue()
-        {
-            for (var step = 0; step < successors.Count; step++)
-            {
-                if (!successors.HasFailedAt(step) && seen.Add(successors.FingerprintAt(step)))
-                {
-                    queue.Enqueue(successors.Build(step).ToArray());
-                }
-            }
+            successors.EnqueueUnseen(queue, seen);
         }
     }
 

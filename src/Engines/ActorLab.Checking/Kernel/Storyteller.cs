@@ -201,14 +201,11 @@ internal sealed class Storyteller(StateSpace space)
     {
         if (world is null)
         {
-            Span<int> nothing = new int[space.Slots];
-            _successors.From(nothing, Successors.Of(space, nothing));
-            space.Starts(_successors);
+            _successors.LoadStarts();
         }
         else
         {
-            _successors.From(world, Successors.Of(space, world));
-            space.Steps(world, _successors, learn: true);
+            _successors.Load(world);
         }
     }
 

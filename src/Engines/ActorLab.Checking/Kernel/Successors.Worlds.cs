@@ -3,6 +3,33 @@ namespace ActorLab.Checking.Kernel;
 /// <content>Building and fingerprinting whole worlds.</content>
 internal sealed partial class Successors
 {
+    /// <summary>Takes the starts of the space, and learns what there is to learn.</summary>
+    public void LoadStarts()
+    {
+        var nothing = new int[_space.Slots];
+        From(nothing, Of(_space, nothing));
+        _space.Starts(this);
+    }
+
+    /// <summary>Takes the steps out of a world, and learns what there is to learn.</summary>
+    public void Load(ReadOnlySpan<int> world)
+    {
+        From(world, Of(_space, world));
+        _space.Steps(world, this, learn: true);
+    }
+
+    /// <summary>Adds the worlds after the steps to a queue, except for those that were seen before.</summary>
+    public void EnqueueUnseen(Queue<int[]> queue, HashSet<Fingerprint> seen)
+    {
+        for (var step = 0; step < Count; step++)
+        {
+            if (!HasFailedAt(step) && seen.Add(FingerprintAt(step)))
+            {
+                queue.Enqueue(Build(step).ToArray());
+            }
+        }
+    }
+
     /// <summary>Builds the world after a step.</summary>
     /// <returns>Valid until the next call.</returns>
     public ReadOnlySpan<int> Build(int step)

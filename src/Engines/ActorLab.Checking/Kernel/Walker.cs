@@ -76,15 +76,13 @@ internal sealed class Walker(StateSpace space)
     /// <summary>The steps out of a world, as the explorer sees them. They last until the next call.</summary>
     public Successors Load(int[]? world)
     {
-        var from = world ?? new int[space.Slots];
-        _steps.From(from, Successors.Of(space, from));
         if (world is null)
         {
-            space.Starts(_steps);
+            _steps.LoadStarts();
         }
         else
         {
-            space.Steps(world, _steps, learn: true);
+            _steps.Load(world);
         }
 
         return _steps;

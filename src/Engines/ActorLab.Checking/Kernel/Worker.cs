@@ -31,12 +31,7 @@ internal sealed class Worker(StateSpace space, bool[] asked, bool symmetry, bool
 
     public void Next(ref WorldReader reader) => _length = reader.Next(ref _world);
 
-    public void StartFromNothing()
-    {
-        Span<int> nothing = new int[space.Slots];
-        _taken.From(nothing, Successors.Of(space, nothing));
-        space.Starts(_taken);
-    }
+    public void StartFromNothing() => _taken.LoadStarts();
 
     /// <summary>Takes the steps out of the world read last; false if something had to be learned.</summary>
     public bool Steps(bool learn)

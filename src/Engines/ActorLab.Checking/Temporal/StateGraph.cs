@@ -144,9 +144,7 @@ internal sealed class StateGraph
     private void Connect()
     {
         var successors = new Successors(_space);
-        Span<int> nothing = new int[_space.Slots];
-        successors.From(nothing, Successors.Of(_space, nothing));
-        _space.Starts(successors);
+        successors.LoadStarts();
         _representative?.Prepare(successors, learn: true);
         var isStart = new BitArray(Count);
         for (var step = 0; step < successors.Count; step++)
@@ -160,8 +158,7 @@ internal sealed class StateGraph
 
         ForEachWorld((number, world) =>
         {
-            successors.From(world, Successors.Of(_space, world));
-            _space.Steps(world, successors, learn: true);
+            successors.Load(world);
             _representative?.Prepare(successors, learn: true);
             for (var step = 0; step < successors.Count; step++)
             {
