@@ -9,9 +9,8 @@ namespace ActorLab.Checking.Kernel;
 /// </summary>
 internal sealed class Automaton
 {
-    private readonly List<Func<IWorld, bool>> _predicates = [];
-    private readonly Dictionary<Node, int> _ids = [];
-    private readonly List<Node> _nodes = [];
+    private readonly Numbering<Func<IWorld, bool>> _predicates = new();
+    private readonly Numbering<Node> _nodes = new();
     private readonly List<Tableau> _states = [];
 
     /// <param name="formula">What is accepted.</param>
@@ -44,7 +43,7 @@ internal sealed class Automaton
     /// <summary>For each state the worlds in which its predicates hold.</summary>
     public BitArray[] WorldsOf(StateGraph graph)
     {
-        BitArray[] holds = [.. _predicates.Select(graph.Where)];
+        BitArray[] holds = [.. _predicates.Values.Select(graph.Where)];
         return [.. _states.Select(state =>
         {
             var worlds = new BitArray(graph.Count, true);
@@ -74,7 +73,7 @@ internal sealed class Automaton
     /// <summary>Negation normal form.</summary>
     private Node Normal(Formula formula, bool positive) => (formula, positive) switch
     {
-        (Formula.Now now, _) => new Node(positive ? Kind.Predicate : Kind.NotPredicate, PredicateOf(now.Holds), 0),
+        (Formula.Now now, _) => new Node(positive ? Kind.Predicate : Kind.NotPredicate, _predicates.Of(now.Holds), 0),
         (Formula.Not not, _) => Normal(not.Of, !positive),
         (Formula.And and, true) => Pair(Kind.And, and.Left, and.Right, true),
         (Formula.And and, false) => Pair(Kind.Or, and.Left, and.Right, false),
@@ -96,28 +95,7 @@ internal sealed class Automaton
     private Node Release(Formula of, bool positive) =>
         new(Kind.Release, IdOf(new Node(Kind.False, 0, 0)), IdOf(Normal(of, positive)));
 
-    private int PredicateOf(Func<IWorld, bool> holds)
-    {
-        if (_predicates.IndexOf(holds) is var known and >= 0)
-        {
-            return known;
-        }
-
-        _predicates.Add(holds);
-        return _predicates.Count - 1;
-    }
-
-    private int IdOf(Node node)
-    {
-        if (!_ids.TryGetValue(node, out var id))
-        {
-            id = _nodes.Count;
-            _ids.Add(node, id);
-            _nodes.Add(node);
-        }
-
-        return id;
-    }
+    private int IdOf(Node node) => _nodes.Of(node);
 
     private void Expand(Tableau tableau)
     {

@@ -39,29 +39,6 @@ internal readonly record struct Envelope(int From, int To, int Message)
     public long Link => ((long)(From + 1) << 32) | (uint)To;
 }
 
-/// <summary>All envelopes ever sent, by number.</summary>
-internal sealed class Envelopes
-{
-    private readonly Dictionary<Envelope, int> _numbers = [];
-    private readonly List<Envelope> _envelopes = [];
-
-    public int Count => _envelopes.Count;
-
-    public Envelope this[int number] => _envelopes[number];
-
-    public int Of(Envelope envelope)
-    {
-        if (!_numbers.TryGetValue(envelope, out var number))
-        {
-            number = _envelopes.Count;
-            _numbers.Add(envelope, number);
-            _envelopes.Add(envelope);
-        }
-
-        return number;
-    }
-}
-
 /// <summary>Sets of armed timers, by number.</summary>
 internal sealed class TimerSets
 {
@@ -92,25 +69,4 @@ internal sealed class TimerSets
     }
 
     private sealed record Set(Map<string, Core.Timer> Timers);
-}
-
-/// <summary>The timers of places, by number.</summary>
-internal sealed class PlacedTimers
-{
-    private readonly Dictionary<(int Place, Core.Timer Timer), int> _numbers = [];
-    private readonly List<(int Place, Core.Timer Timer)> _timers = [];
-
-    public (int Place, Core.Timer Timer) this[int number] => _timers[number];
-
-    public int Of(int place, Core.Timer timer)
-    {
-        if (!_numbers.TryGetValue((place, timer), out var number))
-        {
-            number = _timers.Count;
-            _numbers.Add((place, timer), number);
-            _timers.Add((place, timer));
-        }
-
-        return number;
-    }
 }

@@ -66,7 +66,7 @@ internal sealed class Memory(Scenario scenario, Turns turns)
 
             known = _armedTimers.Count;
             _armed.Add(key, known);
-            _armedTimers.Add([.. _timers[timers].Values.Select(timer => turns.Timers.Of(place, timer))]);
+            _armedTimers.Add([.. _timers[timers].Values.Select(timer => turns.Timers.Of((place, timer)))]);
         }
 
         return _armedTimers[known];

@@ -24,9 +24,10 @@ internal sealed partial class Turns(Scenario scenario)
 
     public Interner<object> Messages { get; } = new();
 
-    public Envelopes Envelopes { get; } = new();
+    /// <summary>All envelopes ever sent.</summary>
+    public Numbering<Envelope> Envelopes { get; } = new();
 
-    public PlacedTimers Timers { get; } = new();
+    public Numbering<(int Place, Core.Timer Timer)> Timers { get; } = new();
 
     /// <summary>What all this takes, by a rough estimate.</summary>
     public long Bytes => _deliveries.Bytes + _expiries.Bytes + _boots.Bytes + _finishes.Bytes + _atTimes.Bytes + _showing.Bytes + States.Bytes + Messages.Bytes

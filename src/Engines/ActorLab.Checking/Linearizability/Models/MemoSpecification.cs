@@ -1,11 +1,12 @@
+using ActorLab.Checking.Kernel;
+
 namespace ActorLab.Checking;
 
 /// <summary>A specification over states of any type with value equality, whose steps are remembered.</summary>
 public abstract class MemoSpecification<TState> : Specification
     where TState : notnull
 {
-    private readonly List<TState> _states = [];
-    private readonly Dictionary<TState, int> _numbers = [];
+    private readonly Numbering<TState> _states = new();
     private readonly Dictionary<long, int> _steps = [];
 
     public sealed override int Step(int state, int kind)
@@ -24,16 +25,7 @@ public abstract class MemoSpecification<TState> : Specification
 
     protected TState StateOf(int number) => _states[number];
 
-    protected int NumberOf(TState state)
-    {
-        if (!_numbers.TryGetValue(state, out var number))
-        {
-            _numbers[state] = number = _states.Count;
-            _states.Add(state);
-        }
-
-        return number;
-    }
+    protected int NumberOf(TState state) => _states.Of(state);
 
     /// <summary>The state after an operation of the kind; false where its reply does not fit.</summary>
     protected abstract bool TryApply(TState state, int kind, out TState after);

@@ -1,3 +1,4 @@
+using ActorLab.Checking.Kernel;
 using ActorLab.Core;
 
 namespace ActorLab.Checking;
@@ -18,16 +19,10 @@ public sealed class QueueModel : HistoryModel
 
     public override Specification Specify(ReadOnlySpan<HistoryOperation> operations, Span<int> kinds)
     {
-        var known = new List<(QueueSpecification.Does, string?)>();
-        var numbers = new Dictionary<(QueueSpecification.Does, string?), int>();
+        var known = new Numbering<(QueueSpecification.Does, string?)>();
         for (var i = 0; i < operations.Length; i++)
         {
-            var kind = KindOf(operations[i]);
-            if (!numbers.TryGetValue(kind, out kinds[i]))
-            {
-                numbers[kind] = kinds[i] = known.Count;
-                known.Add(kind);
-            }
+            kinds[i] = known.Of(KindOf(operations[i]));
         }
 
         return new QueueSpecification(known);
@@ -47,9 +42,9 @@ public sealed class QueueModel : HistoryModel
 /// <summary>States are what is in the queue.</summary>
 internal sealed class QueueSpecification : MemoSpecification<Seq<string?>>
 {
-    private readonly List<(Does Does, string? Value)> _kinds;
+    private readonly Numbering<(Does Does, string? Value)> _kinds;
 
-    public QueueSpecification(List<(Does Does, string? Value)> kinds)
+    public QueueSpecification(Numbering<(Does Does, string? Value)> kinds)
     {
         _kinds = kinds;
         Initial = NumberOf([]);

@@ -1,3 +1,4 @@
+using ActorLab.Checking.Kernel;
 using ActorLab.Core;
 
 namespace ActorLab.Checking;
@@ -24,8 +25,7 @@ public class StateMachineModel<TState, TCommand, TReply>(string name, string sum
 
     public sealed override Specification Specify(ReadOnlySpan<HistoryOperation> operations, Span<int> kinds)
     {
-        var known = new List<MachineKind<TCommand, TReply>>();
-        var numbers = new Dictionary<MachineKind<TCommand, TReply>, int>();
+        var known = new Numbering<MachineKind<TCommand, TReply>>();
         for (var i = 0; i < operations.Length; i++)
         {
             var operation = operations[i];
@@ -41,14 +41,10 @@ public class StateMachineModel<TState, TCommand, TReply>(string name, string sum
             }
 
             var kind = new MachineKind<TCommand, TReply>(command, operation.Outcome == Outcome.Ok, operation.Reply is TReply reply ? reply : default);
-            if (!numbers.TryGetValue(kind, out kinds[i]))
-            {
-                numbers[kind] = kinds[i] = known.Count;
-                known.Add(kind);
-            }
+            kinds[i] = known.Of(kind);
         }
 
-        return SpecificationOf(known);
+        return SpecificationOf(known.Values);
     }
 
     /// <summary>The specification of these kinds, numbered from 0; overridden where more is known of the machine.</summary>
