@@ -30,9 +30,9 @@ internal sealed class StoryJudge
             null => hasFailed ? null : "no step of it fails",
             _ when hasFailed => "a step of it fails",
             _ when ReferenceEquals(property, ModelChecker.DeadlockFreedom) => WhyNoDeadlock(_worlds[^1]),
-            Property.Always always => Holds(always.Holds, _worlds[^1]) == true ? $"{property.Name} holds in its last world" : null,
+            Property.Always always => _view.Judge(always.Holds, _worlds[^1]) == true ? $"{property.Name} holds in its last world" : null,
             Property.Sometimes sometimes =>
-                Holds(sometimes.Reached, _worlds[^1]) is not null ? $"{property.Name} can be evaluated in its last world" : null,
+                _view.Judge(sometimes.Reached, _worlds[^1]) is not null ? $"{property.Name} can be evaluated in its last world" : null,
             Property.Temporal when _story.LoopsTo is null => "it has no cycle, and so it shows nothing of what happens forever",
             Property.Temporal temporal => WhyNotForEver(temporal, fairness),
             _ => $"nobody can judge {property.Name}",
@@ -62,7 +62,7 @@ internal sealed class StoryJudge
         bool IsDoomed(int[] world, int depth)
         {
             var print = Successors.Of(_space, world);
-            if (Holds(property.Holds, world) != true)
+            if (_view.Judge(property.Holds, world) != true)
             {
                 return true;
             }
@@ -86,7 +86,7 @@ internal sealed class StoryJudge
         var steps = new Successors(_space);
         steps.Load(last);
         return !_space.IsEnd(steps) ? "something can still happen in its last world"
-            : _space.ValidEnd is { } isValid && Holds(isValid, last) == true ? "its last world is a valid end"
+            : _space.ValidEnd is { } isValid && _view.Judge(isValid, last) == true ? "its last world is a valid end"
             : null;
     }
 
@@ -101,19 +101,6 @@ internal sealed class StoryJudge
         catch (Exception error) when (error is not (OutOfMemoryException or NotSupportedException))
         {
             return null; // what a world cannot be asked breaks the property, as in the search
-        }
-    }
-
-    /// <summary>Null where the predicate throws.</summary>
-    private bool? Holds(Func<IWorld, bool> holds, int[] world)
-    {
-        try
-        {
-            return Look(holds, world);
-        }
-        catch (Exception error) when (error is not OutOfMemoryException)
-        {
-            return null;
         }
     }
 

@@ -33,23 +33,10 @@ internal sealed class Claims
 
     /// <summary>The first claim that is true of one world and not of the other; null if there is none.</summary>
     public string? Difference(int[] world, int[] other) =>
-        _claims.FirstOrDefault(claim => Judge(claim.Holds, world) != Judge(claim.Holds, other)).Name;
+        _claims.FirstOrDefault(claim => _view.Judge(claim.Holds, world) != _view.Judge(claim.Holds, other)).Name;
 
-    /// <summary>Null where the claim throws.</summary>
-    private bool? Judge(Func<IWorld, bool> holds, int[] world)
-    {
-        _view.Show(world);
-        try
-        {
-            return holds(_view);
-        }
-        catch (Exception error) when (error is not OutOfMemoryException)
-        {
-            return null;
-        }
-    }
-
-    private static IEnumerable<Formula.Now> PartsOf(Formula formula) => formula switch
+    /// <summary>The predicates of a formula, from left to right.</summary>
+    public static IEnumerable<Formula.Now> PartsOf(Formula formula) => formula switch
     {
         Formula.Now now => [now],
         Formula.Not not => PartsOf(not.Of),

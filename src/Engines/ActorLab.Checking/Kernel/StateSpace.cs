@@ -185,6 +185,20 @@ internal abstract class WorldView : IWorld
         _shows++;
     }
 
+    /// <summary>Whether a predicate holds in a world; null where it throws.</summary>
+    public bool? Judge(Func<IWorld, bool> holds, ReadOnlySpan<int> world)
+    {
+        Show(world);
+        try
+        {
+            return holds(this);
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            return null;
+        }
+    }
+
     /// <inheritdoc />
     public virtual bool IsUp(Address address) => throw NoRoles();
 

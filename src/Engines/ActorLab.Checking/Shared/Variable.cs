@@ -68,8 +68,6 @@ public sealed class Process<K>
     /// <summary>The program counter: the current label of each process.</summary>
     public Table<K, string> Pc { get; }
 
-    internal IReadOnlyList<(string Name, Action<ModelStep, K> Body)> Labels => _labels;
-
     /// <summary>
     /// Adds a label. Unless its body calls <see cref="Goto"/>, the process continues at the next label added, or finishes after the last.
     /// </summary>

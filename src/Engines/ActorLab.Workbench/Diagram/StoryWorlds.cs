@@ -1,4 +1,5 @@
 using ActorLab.Checking;
+using ActorLab.Checking.Kernel;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
@@ -57,7 +58,7 @@ internal sealed class StoryWorlds(Scenario? scenario)
 
     /// <summary>Of the parts of a formula, where they hold: for ever, never, now and then.</summary>
     private Seq<PictureFact> Parts(Formula formula, Story story) => Seq.ToSeq(
-        PartsOf(formula).DistinctBy(part => part.Name).Select(part =>
+        Claims.PartsOf(formula).DistinctBy(part => part.Name).Select(part =>
         {
             var loop = _marks.Skip(story.LoopsTo is { } from ? from + 1 : _marks.Count - 1).DefaultIfEmpty(_now)
                 .Select(part.Holds).ToList();
@@ -71,17 +72,6 @@ internal sealed class StoryWorlds(Scenario? scenario)
                 : "sometimes true and sometimes false in the worlds that repeat",
                 Matters: !loop.TrueForAll(holds => holds));
         }));
-
-    private static IEnumerable<Formula.Now> PartsOf(Formula formula) => formula switch
-    {
-        Formula.Now now => [now],
-        Formula.Not not => PartsOf(not.Of),
-        Formula.And and => PartsOf(and.Left).Concat(PartsOf(and.Right)),
-        Formula.Or or => PartsOf(or.Left).Concat(PartsOf(or.Right)),
-        Formula.Always always => PartsOf(always.Of),
-        Formula.Eventually eventually => PartsOf(eventually.Of),
-        _ => throw new InvalidOperationException($"A picture knows no {formula.GetType().Name}."),
-    };
 
     private Seq<PictureFact> Variables() => Seq.ToSeq(_variables.OrderBy(pair => pair.Key, StringComparer.Ordinal)
         .Select(pair => new PictureFact(pair.Key, "", pair.Value, Matters: false)));
