@@ -90,6 +90,15 @@ internal sealed class StateGraph
     /// <summary>The numbers of the edges out of a world: from the first to before the last.</summary>
     public (long First, long Last) EdgesOf(int world) => (_firstEdge[world], _firstEdge[world + 1]);
 
+    /// <summary>Those edges themselves, for code that can afford an enumerator.</summary>
+    public IEnumerable<Edge> StepsOutOf(int world)
+    {
+        for (var (edge, last) = EdgesOf(world); edge < last; edge++)
+        {
+            yield return _edges[edge];
+        }
+    }
+
     /// <summary>
     /// The labels of the steps out of a world that the constraint excludes: they are enabled, and nobody knows where they lead.
     /// </summary>

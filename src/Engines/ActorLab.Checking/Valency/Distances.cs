@@ -62,29 +62,35 @@ internal sealed class Distances
     /// <param name="isAllowed">Whether a step may be taken.</param>
     /// <param name="isWanted">Whether a world is wanted; the first may be.</param>
     /// <returns>The ordinals of the steps, and the world; null if there is none.</returns>
-    public (List<int> Path, int World)? WayOn(int from, Func<Edge, bool> isAllowed, Func<int, bool> isWanted)
+    public (List<int> Path, int World)? WayOn(int from, Func<Edge, bool> isAllowed, Func<int, bool> isWanted) =>
+        ShortestWay(from, world => _graph.StepsOutOf(world).Where(isAllowed).Select(edge => (edge.Target, edge.Ordinal)), isWanted);
+
+    /// <summary>A breadth-first search for the nearest place that is wanted, which may be the first.</summary>
+    /// <returns>The ordinals of the steps, and the place; null if there is none.</returns>
+    public static (List<int> Path, T End)? ShortestWay<T>(T from, Func<T, IEnumerable<(T, int)>> stepsOutOf, Func<T, bool> isWanted)
+        where T : struct
     {
-        var origins = new Dictionary<int, (int Before, int Ordinal)> { [from] = (-1, -1) };
-        var queue = new Queue<int>([from]);
-        while (queue.TryDequeue(out var world))
+        var origins = new Dictionary<T, (T Before, int Ordinal)> { [from] = default };
+        var queue = new Queue<T>([from]);
+        while (queue.TryDequeue(out var here))
         {
-            if (isWanted(world))
+            if (isWanted(here))
             {
                 var path = new List<int>();
-                for (var at = world; origins[at].Before >= 0; at = origins[at].Before)
+                for (var at = here; !at.Equals(from); at = origins[at].Before)
                 {
                     path.Add(origins[at].Ordinal);
                 }
 
                 path.Reverse();
-                return (path, world);
+                return (path, here);
             }
 
-            for (var (edge, last) = _graph.EdgesOf(world); edge < last; edge++)
+            foreach (var (next, ordinal) in stepsOutOf(here))
             {
-                if (isAllowed(_graph[edge]) && origins.TryAdd(_graph[edge].Target, (world, _graph[edge].Ordinal)))
+                if (origins.TryAdd(next, (here, ordinal)))
                 {
-                    queue.Enqueue(_graph[edge].Target);
+                    queue.Enqueue(next);
                 }
             }
         }

@@ -179,14 +179,9 @@ internal sealed class LastEvents
         var (way, end) = _distances.WayOn(
             from, edge => IsWithout(edge, label) && _applicable[edge.Target] == label + 1,
             world => LeadsToBivalence(world, label))!.Value;
-        var (last, stop) = _graph.EdgesOf(end);
-        while (last < stop && !(Applies(_graph[last], label) && _decisions.IsBivalent(_graph[last].Target)))
-        {
-            last++;
-        }
-
+        var last = _graph.StepsOutOf(end).First(edge => Applies(edge, label) && _decisions.IsBivalent(edge.Target));
         var path = _distances.PathTo(from);
-        return new LastEvent(TextOf(label), tell([.. path, .. way, _graph[last].Ordinal]), path.Count - 1)
+        return new LastEvent(TextOf(label), tell([.. path, .. way, last.Ordinal]), path.Count - 1)
         {
             IsOpen = MayLeadToBivalence(from, label),
         };

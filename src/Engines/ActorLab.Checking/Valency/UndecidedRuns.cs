@@ -64,7 +64,7 @@ internal sealed class UndecidedRuns(StateGraph graph, ReachableDecisions decisio
                 continue;
             }
 
-            var outcomes = EdgesOf(world).GroupBy(edge => edge.Label).Where(outcome => outcome.Skip(1).Any()).ToList();
+            var outcomes = graph.StepsOutOf(world).GroupBy(edge => edge.Label).Where(outcome => outcome.Skip(1).Any()).ToList();
             choosing += outcomes.Count > 0 ? 1 : 0;
             leaving += outcomes.Any(outcome => outcome.Any(edge => decisions.IsUnivalent(edge.Target))) ? 1 : 0;
         }
@@ -96,43 +96,14 @@ internal sealed class UndecidedRuns(StateGraph graph, ReachableDecisions decisio
 
     private (List<int> Way, int World)? LeaveFrom(List<(int World, int Label)> cycle, int at)
     {
-        var origins = new Dictionary<(int World, int At), (int World, int At, int Ordinal)> { [(cycle[at].World, at)] = default };
-        var queue = new Queue<(int World, int At)>([(cycle[at].World, at)]);
-        while (queue.TryDequeue(out var here))
-        {
-            if (decisions.IsUnivalent(here.World))
-            {
-                var way = new List<int>();
-                for (var back = here; back != (cycle[at].World, at); back = (origins[back].World, origins[back].At))
-                {
-                    way.Add(origins[back].Ordinal);
-                }
-
-                way.Reverse();
-                return (way, here.World);
-            }
-
-            foreach (var edge in EdgesOf(here.World).Where(edge => edge.Label == cycle[here.At].Label))
-            {
-                var next = (edge.Target, (here.At + 1) % cycle.Count);
-                if (origins.TryAdd(next, (here.World, here.At, edge.Ordinal)))
-                {
-                    queue.Enqueue(next);
-                }
-            }
-        }
-
-        return null;
+        var found = Distances.ShortestWay<(int World, int At)>(
+            (cycle[at].World, at),
+            here => graph.StepsOutOf(here.World).Where(edge => edge.Label == cycle[here.At].Label)
+                .Select(edge => ((edge.Target, (here.At + 1) % cycle.Count), edge.Ordinal)),
+            here => decisions.IsUnivalent(here.World));
+        return found is { } way ? (way.Path, way.End.World) : null;
     }
 
     private Edge Follow(int world, int ordinal) =>
-        ordinal < 0 ? new Edge(world, -1, -1) : EdgesOf(world).First(edge => edge.Ordinal == ordinal);
-
-    private IEnumerable<Edge> EdgesOf(int world)
-    {
-        for (var (edge, last) = graph.EdgesOf(world); edge < last; edge++)
-        {
-            yield return graph[edge];
-        }
-    }
+        ordinal < 0 ? new Edge(world, -1, -1) : graph.StepsOutOf(world).First(edge => edge.Ordinal == ordinal);
 }
