@@ -1,6 +1,5 @@
 using System.Collections;
 using System.Reflection;
-using System.Text;
 using MemoryPack;
 
 namespace ActorLab.Cluster;
@@ -14,79 +13,53 @@ internal static class FormText
 {
     private const BindingFlags Own = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
-    public static string Of(Type type)
-    {
-        var text = new StringBuilder();
-        Write(text, type, []);
-        return text.ToString();
-    }
+    public static string Of(Type type) => Of(type, []);
 
-    /// <param name="text">Gets it.</param>
     /// <param name="type">What to describe.</param>
     /// <param name="around">The records that it stands in, the outermost first: one may hold itself.</param>
-    private static void Write(StringBuilder text, Type type, List<Type> around)
+    private static string Of(Type type, List<Type> around) => type switch
     {
-        if (Nullable.GetUnderlyingType(type) is { } value)
-        {
-            Write(text, value, around);
-            text.Append('?');
-        }
-        else if (type.IsEnum)
-        {
-            var names = type.GetFields(BindingFlags.Public | BindingFlags.Static).Select(field => $"{field.GetRawConstantValue()} {field.Name}");
-            text.Append(Enum.GetUnderlyingType(type).Name).Append('[').AppendJoin(", ", names).Append(']');
-        }
-        else if (around.IndexOf(type) is >= 0 and var depth)
-        {
-            text.Append('^').Append(depth);
-        }
-        else if (type.IsArray || (type.IsGenericType && type.IsAssignableTo(typeof(IEnumerable))))
-        {
-            text.Append(type.IsArray ? "Array" : type.Name[..type.Name.IndexOf('`')]).Append('<');
-            WriteAll(text, type.IsArray ? [type.GetElementType()!] : type.GetGenericArguments(), ", ", one => Write(text, one, around));
-            text.Append('>');
-        }
-        else if (type.IsPrimitive || (type.Namespace == nameof(System) && !type.IsGenericType))
-        {
-            text.Append(type.Name);
-        }
-        else
-        {
-            WriteRecord(text, type, [.. around, type]);
-        }
+        _ when Nullable.GetUnderlyingType(type) is { } value => $"{Of(value, around)}?",
+        { IsEnum: true } => OfEnum(type),
+        _ when around.Contains(type) => $"^{around.IndexOf(type)}",
+        { IsArray: true } => $"Array<{Of(type.GetElementType()!, around)}>",
+        { IsGenericType: true } when type.IsAssignableTo(typeof(IEnumerable)) => OfCollection(type, around),
+        { IsPrimitive: true } or { Namespace: nameof(System), IsGenericType: false } => type.Name,
+        _ => OfRecord(type, [.. around, type]),
+    };
+
+    private static string OfEnum(Type type)
+    {
+        var names = type.GetFields(BindingFlags.Public | BindingFlags.Static)
+            .Select(field => $"{field.GetRawConstantValue()} {field.Name}");
+        return $"{Enum.GetUnderlyingType(type).Name}[{string.Join(", ", names)}]";
     }
 
-    private static void WriteRecord(StringBuilder text, Type type, List<Type> around)
+    private static string OfCollection(Type type, List<Type> around)
+    {
+        var arguments = type.GetGenericArguments().Select(argument => Of(argument, around));
+        return $"{type.Name[..type.Name.IndexOf('`')]}<{string.Join(", ", arguments)}>";
+    }
+
+    private static string OfRecord(Type type, List<Type> around)
     {
         var isDerived = DerivedCodec.AppliesTo(type);
         var cases = isDerived
             ? DerivedCodec.CasesOf(type).ToList()
             : [.. type.GetCustomAttributes<MemoryPackUnionAttribute>(inherit: false).OrderBy(one => one.Tag).Select(one => ((int)one.Tag, one.Type))];
-        text.Append(cases.Count > 0 ? '(' : '{');
-        WriteAll(text, cases, " | ", one =>
+        if (cases.Count == 0)
+        {
+            var members = isDerived ? DerivedCodec.MembersOf(type) : MembersOf(type);
+            return "{" + string.Join(", ", members.Select(member => $"{member.Name} {Of(member.Type, around)}")) + "}";
+        }
+
+        var texts = cases.Select(one =>
         {
             var closed = one.Type.IsGenericTypeDefinition ? one.Type.MakeGenericType(type.GetGenericArguments()) : one.Type;
             var isAmbiguous = isDerived && cases.Count(other => other.Type.Name == closed.Name) > 1;
-            text.Append(one.Tag).Append(' ').Append(isAmbiguous ? closed.ToString() : closed.Name).Append(' ');
-            Write(text, closed, around);
+            return $"{one.Tag} {(isAmbiguous ? closed.ToString() : closed.Name)} {Of(closed, around)}";
         });
-        WriteAll(text, cases.Count > 0 ? [] : isDerived ? DerivedCodec.MembersOf(type) : MembersOf(type), ", ", member =>
-        {
-            text.Append(member.Name).Append(' ');
-            Write(text, member.Type, around);
-        });
-        text.Append(cases.Count > 0 ? ')' : '}');
-    }
-
-    private static void WriteAll<T>(StringBuilder text, IEnumerable<T> all, string between, Action<T> write)
-    {
-        var first = true;
-        foreach (var one in all)
-        {
-            text.Append(first ? "" : between);
-            first = false;
-            write(one);
-        }
+        return $"({string.Join(" | ", texts)})";
     }
 
     /// <summary>What MemoryPack writes: public fields and properties, those of the base first, in the order of their declaration.</summary>
