@@ -26,7 +26,7 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
         routes.MapGet("/health/ready", Ready);
         routes.MapGet("/status", () => node.Started ? Json(cluster.Status()) : NotStarted());
         routes.MapGet("/links", () => Json(node.ObservedLinks()));
-        routes.MapPut("/faults", PutFaults);
+        routes.MapPut("/faults", (HttpRequest request) => OrBadRequest(PutFaults(request)));
         routes.MapGet("/faults", () => node.Started ? Json(node.Links.Status()) : NotStarted());
         var glimpses = new GlimpseApi(node, builder.Catalogue);
         routes.MapGet("/live", glimpses.Get);
@@ -36,16 +36,18 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
         routes.MapGet("/scenarios", () => Json(new ScenarioPlans(node.ScenariosVersion, [.. node.Scenarios.Select(scenario => scenario.Plan)])));
         routes.MapPut("/scenarios", PutScenarios);
         routes.MapGet("/scenarios/{scenario}/roles/{role}/state", GetState);
-        routes.MapPut("/scenarios/{scenario}/crash-point", PutCrashPoint);
+        routes.MapPut("/scenarios/{scenario}/crash-point", (string scenario, HttpRequest request) =>
+            OrBadRequest(PutCrashPoint(scenario, request)));
         routes.MapPost("/scenarios/{scenario}/operations", new OperationsApi(node, builder.Catalogue).Post);
-        routes.MapPost("/scenarios/{scenario}/time", new TimeApi(node, builder.Catalogue).Post);
+        var time = new TimeApi(node, builder.Catalogue);
+        routes.MapPost("/scenarios/{scenario}/time", (string scenario, HttpRequest request) => OrBadRequest(time.Post(scenario, request)));
         routes.MapPost("/cluster/leave", () =>
         {
             cluster.Leave();
             return Json(new { leaving = node.Node.Name }, StatusCodes.Status202Accepted);
         });
-        routes.MapPost("/cluster/down", (HttpRequest request) => PostMember(request, "down", cluster.Down));
-        routes.MapPost("/cluster/join", (HttpRequest request) => PostMember(request, "join", cluster.Join));
+        routes.MapPost("/cluster/down", (HttpRequest request) => OrBadRequest(PostMember(request, "down", cluster.Down)));
+        routes.MapPost("/cluster/join", (HttpRequest request) => OrBadRequest(PostMember(request, "join", cluster.Join)));
         routes.MapGet("/akka/{question}", (string question, HttpRequest request) => cluster.Actors is not { } actors ? NotStarted()
             : actors.Answer(question, name => request.Query[name]) is { } answer ? Json(answer)
             : Refusal(StatusCodes.Status404NotFound, "It has no such actor."));
@@ -58,6 +60,19 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
     internal static IResult Json(object value, int status = StatusCodes.Status200OK) => Results.Json(value, NodeJson.Options, statusCode: status);
 
     internal static IResult Refusal(int status, string sentence) => Json(new { error = sentence }, status);
+
+    /// <summary>The answer of a handler, or status 400 with the sentence of the <see cref="FormatException"/> that it threw.</summary>
+    internal static async Task<IResult> OrBadRequest(Task<IResult> answer)
+    {
+        try
+        {
+            return await answer.ConfigureAwait(false);
+        }
+        catch (FormatException e)
+        {
+            return Refusal(StatusCodes.Status400BadRequest, e.Message);
+        }
+    }
 
     /// <summary>The body as JSON; a sentence in the place of what the reader would throw.</summary>
     /// <exception cref="FormatException">The body is no such JSON.</exception>
@@ -86,21 +101,14 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
 
     private async Task<IResult> PutFaults(HttpRequest request)
     {
-        try
+        var plan = (await Body<FaultPlanJson>(request, "{\"version\": 1, \"cuts\": [\"n1>n2\"]}").ConfigureAwait(false)).ToPlan();
+        if (!node.Started)
         {
-            var plan = (await Body<FaultPlanJson>(request, "{\"version\": 1, \"cuts\": [\"n1>n2\"]}").ConfigureAwait(false)).ToPlan();
-            if (!node.Started)
-            {
-                return NotStarted();
-            }
+            return NotStarted();
+        }
 
-            var applied = await node.Links.ApplyAsync(plan).ConfigureAwait(false);
-            return Json(new PlanTaken(applied, node.Links.Plan.Version));
-        }
-        catch (FormatException e)
-        {
-            return Refusal(StatusCodes.Status400BadRequest, e.Message);
-        }
+        var applied = await node.Links.ApplyAsync(plan).ConfigureAwait(false);
+        return Json(new PlanTaken(applied, node.Links.Plan.Version));
     }
 
     private async Task<IResult> PutScenarios(HttpRequest request)
@@ -129,27 +137,20 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
 
     private async Task<IResult> PutCrashPoint(string scenario, HttpRequest request)
     {
-        try
+        const string shape = "{\"role\": \"coordinator\", \"note\": \"decides\", \"afterDisk\": true}";
+        var point = await Body<CrashPoint>(request, shape).ConfigureAwait(false);
+        if (node.Find(scenario) is not { } running)
         {
-            const string shape = "{\"role\": \"coordinator\", \"note\": \"decides\", \"afterDisk\": true}";
-            var point = await Body<CrashPoint>(request, shape).ConfigureAwait(false);
-            if (node.Find(scenario) is not { } running)
-            {
-                return Refusal(StatusCodes.Status404NotFound, NotRunning(node, scenario));
-            }
-
-            if (running.Role(point.Role ?? "") is null || string.IsNullOrEmpty(point.Note))
-            {
-                return Refusal(StatusCodes.Status400BadRequest, $"The body must be {shape}, with a role of this node.");
-            }
-
-            running.CrashAt = point;
-            return Json(point);
+            return Refusal(StatusCodes.Status404NotFound, NotRunning(node, scenario));
         }
-        catch (FormatException e)
+
+        if (running.Role(point.Role ?? "") is null || string.IsNullOrEmpty(point.Note))
         {
-            return Refusal(StatusCodes.Status400BadRequest, e.Message);
+            return Refusal(StatusCodes.Status400BadRequest, $"The body must be {shape}, with a role of this node.");
         }
+
+        running.CrashAt = point;
+        return Json(point);
     }
 
     private async Task GetTrace(HttpContext context, long after = -1, int limit = 1_000, bool follow = false, long since = 0, bool clocks = false)
@@ -267,16 +268,9 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
 
     private async Task<IResult> PostMember(HttpRequest request, string verb, Func<string, bool> change)
     {
-        try
-        {
-            var call = await Body<DownCall>(request, "{\"node\": \"n3\"}").ConfigureAwait(false);
-            return change(call.Node ?? "")
-                ? Json(new Dictionary<string, string> { [verb] = call.Node! }, StatusCodes.Status202Accepted)
-                : Refusal(StatusCodes.Status404NotFound, $"The lab has no node '{call.Node}'.");
-        }
-        catch (FormatException e)
-        {
-            return Refusal(StatusCodes.Status400BadRequest, e.Message);
-        }
+        var call = await Body<DownCall>(request, "{\"node\": \"n3\"}").ConfigureAwait(false);
+        return change(call.Node ?? "")
+            ? Json(new Dictionary<string, string> { [verb] = call.Node! }, StatusCodes.Status202Accepted)
+            : Refusal(StatusCodes.Status404NotFound, $"The lab has no node '{call.Node}'.");
     }
 }

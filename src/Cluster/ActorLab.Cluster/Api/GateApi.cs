@@ -42,40 +42,38 @@ internal sealed class GateApi(LabNode node)
 
     private void Map<T>(
         IEndpointRouteBuilder routes, string verb, string shape, Func<T, (string? Scenario, string? Role, Func<RoleBinding, GateCommand> Command)> read)
-        where T : class => routes.MapPost($"/gates/{verb}", async (HttpRequest request) =>
+        where T : class
+    {
+        routes.MapPost($"/gates/{verb}", (HttpRequest request) => ControlApi.OrBadRequest(Post(request)));
+
+        async Task<IResult> Post(HttpRequest request)
         {
             if (Closed() is { } refusal)
             {
                 return refusal;
             }
 
-            try
+            var (its, name, command) = read(await ControlApi.Body<T>(request, shape).ConfigureAwait(false));
+            if (string.IsNullOrEmpty(its) || string.IsNullOrEmpty(name))
             {
-                var (its, name, command) = read(await ControlApi.Body<T>(request, shape).ConfigureAwait(false));
-                if (string.IsNullOrEmpty(its) || string.IsNullOrEmpty(name))
-                {
-                    throw new FormatException($"The body must be {shape}.");
-                }
-
-                if (node.Find(its) is null)
-                {
-                    return ControlApi.Refusal(StatusCodes.Status404NotFound, ControlApi.NotRunning(node, its));
-                }
-
-                var (scenario, placement) = Placements.FirstOrDefault(
-                    here => here.Scenario.Name == its && here.Placement.Address.ToString() == name);
-                return placement is null
-                    ? ControlApi.Refusal(StatusCodes.Status404NotFound, $"{node.Node} hosts no role {name} of {its}.")
-                    : await RoleGate.Tell(node.System, scenario.Plan, placement.Address, command(placement.Role))
-                        .ConfigureAwait(false) is { } whyNot
-                        ? ControlApi.Refusal(StatusCodes.Status409Conflict, whyNot)
-                        : ControlApi.Json(new { done = verb });
+                throw new FormatException($"The body must be {shape}.");
             }
-            catch (FormatException e)
+
+            if (node.Find(its) is null)
             {
-                return ControlApi.Refusal(StatusCodes.Status400BadRequest, e.Message);
+                return ControlApi.Refusal(StatusCodes.Status404NotFound, ControlApi.NotRunning(node, its));
             }
-        });
+
+            var (scenario, placement) = Placements.FirstOrDefault(
+                here => here.Scenario.Name == its && here.Placement.Address.ToString() == name);
+            return placement is null
+                ? ControlApi.Refusal(StatusCodes.Status404NotFound, $"{node.Node} hosts no role {name} of {its}.")
+                : await RoleGate.Tell(node.System, scenario.Plan, placement.Address, command(placement.Role))
+                    .ConfigureAwait(false) is { } whyNot
+                    ? ControlApi.Refusal(StatusCodes.Status409Conflict, whyNot)
+                    : ControlApi.Json(new { done = verb });
+        }
+    }
 
     private async Task<IResult> Look()
     {

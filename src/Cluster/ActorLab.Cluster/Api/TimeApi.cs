@@ -24,19 +24,12 @@ internal sealed class TimeApi(LabNode node, ScenarioCatalogue catalogue)
             return ControlApi.Refusal(StatusCodes.Status409Conflict, $"The time of {scenario} is not held on {node.Node}.");
         }
 
-        try
-        {
-            var call = await ControlApi.Body<TimeCall>(request, "{\"now\": 0}").ConfigureAwait(false);
-            running.Time.MoveTo(call.Now);
-            var refusal = call.Move is { } move
-                ? await RoleGate.Tell(node.System, running.Plan, Address.Parse(move.Role ?? ""), CommandOf(move)).ConfigureAwait(false)
-                : null;
-            return ControlApi.Json(View(running, refusal, await Look(running, call).ConfigureAwait(false)));
-        }
-        catch (FormatException e)
-        {
-            return ControlApi.Refusal(StatusCodes.Status400BadRequest, e.Message);
-        }
+        var call = await ControlApi.Body<TimeCall>(request, "{\"now\": 0}").ConfigureAwait(false);
+        running.Time.MoveTo(call.Now);
+        var refusal = call.Move is { } move
+            ? await RoleGate.Tell(node.System, running.Plan, Address.Parse(move.Role ?? ""), CommandOf(move)).ConfigureAwait(false)
+            : null;
+        return ControlApi.Json(View(running, refusal, await Look(running, call).ConfigureAwait(false)));
     }
 
     private static GateCommand CommandOf(TimeMove move) => move switch
