@@ -19,8 +19,7 @@ internal sealed class ClockFile : IDisposable
     {
         _head = head;
         var length = head.Length + ((roles + 1) * sizeof(long));
-        IsNew = stream.Length != length || !StartsWith(stream, head);
-        if (IsNew)
+        if (stream.Length != length || !StartsWith(stream, head))
         {
             // Written out, not only made longer: room that is not there is found out now, not at a turn.
             stream.SetLength(0);
@@ -31,9 +30,6 @@ internal sealed class ClockFile : IDisposable
         _file = MemoryMappedFile.CreateFromFile(stream, null, length, MemoryMappedFileAccess.ReadWrite, HandleInheritability.None, leaveOpen: false);
         _view = _file.CreateViewAccessor(0, length);
     }
-
-    /// <summary>Whether it held nothing of these roles.</summary>
-    private bool IsNew { get; }
 
     /// <exception cref="NodeRefusal">It cannot be opened or made.</exception>
     public static ClockFile Open(string path, ClockRoles roles)
@@ -55,11 +51,6 @@ internal sealed class ClockFile : IDisposable
     /// <returns>The Lamport clock.</returns>
     public LamportClock Read(long[] ticks)
     {
-        if (IsNew)
-        {
-            return default;
-        }
-
         for (var i = 0; i < ticks.Length; i++)
         {
             ticks[i] = _view.ReadInt64(Place(i + 1));
