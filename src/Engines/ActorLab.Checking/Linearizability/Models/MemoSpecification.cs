@@ -1,5 +1,3 @@
-using ActorLab.Checking.Kernel;
-
 namespace ActorLab.Checking;
 
 /// <summary>A specification over states of any type with value equality, whose steps are remembered.</summary>

@@ -1,4 +1,3 @@
-using ActorLab.Checking.Kernel;
 using ActorLab.Core;
 
 namespace ActorLab.Checking;

@@ -1,6 +1,6 @@
-namespace ActorLab.Checking.Kernel;
+namespace ActorLab.Checking;
 
-/// <summary>Numbers values from 0, in the order in which they turn up. Unlike <see cref="Interner{T}"/>, it compares by Equals.</summary>
+/// <summary>Numbers values from 0, in the order in which they turn up. Equal values get one number.</summary>
 internal sealed class Numbering<T>
     where T : notnull
 {
