@@ -3,32 +3,28 @@ using System.Buffers;
 namespace ActorLab.Core.Entities;
 
 /// <summary>Lets an ordinary role talk with entities: it puts what the role tells them into letters, and opens theirs.</summary>
-internal sealed class MailBinding<TMessage>(RoleBinding role, bool isSharded) : RoleBinding
+internal sealed class MailBinding<TMessage>(RoleBinding role, bool isSharded) : WrappingBinding(role)
     where TMessage : class
 {
-    public override Type RoleType => role.RoleType;
+    private readonly RoleBinding _role = role;
 
-    public override Type StateType => role.StateType;
+    public override Type RoleType => _role.RoleType;
 
-    public override Type DiskType => role.DiskType;
+    public override Type StateType => _role.StateType;
 
-    public override Type MessageType => role.MessageType;
+    public override IEnumerable<Type> Protocols => _role.Protocols.Append(typeof(Mail<TMessage>));
 
-    public override IEnumerable<Type> Protocols => role.Protocols.Append(typeof(Mail<TMessage>));
-
-    public override object EmptyDisk => role.EmptyDisk;
-
-    public override Step Boot(object disk, TurnContext context) => Post(role.Boot(disk, context), context.Self);
+    public override Step Boot(object disk, TurnContext context) => Post(_role.Boot(disk, context), context.Self);
 
     public override Step Receive(object state, Address sender, object message, TurnContext context) => Post(
-        message is Letter<TMessage> letter ? role.Receive(state, letter.From, letter.Message, context) : role.Receive(state, sender, message, context),
+        message is Letter<TMessage> letter
+            ? _role.Receive(state, letter.From, letter.Message, context)
+            : _role.Receive(state, sender, message, context),
         context.Self);
 
-    public override Step Expire(object state, Timer timer, TurnContext context) => Post(role.Expire(state, timer, context), context.Self);
+    public override Step Expire(object state, Timer timer, TurnContext context) => Post(_role.Expire(state, timer, context), context.Self);
 
-    public override object MessageFor(OperationRequest request) => role.MessageFor(request);
-
-    public override object DiskOf(object state) => role.DiskOf(state);
+    public override object DiskOf(object state) => _role.DiskOf(state);
 
     public override void WriteMessage(IBufferWriter<byte> writer, object message)
     {
@@ -38,21 +34,13 @@ internal sealed class MailBinding<TMessage>(RoleBinding role, bool isSharded) : 
         }
         else
         {
-            role.WriteMessage(writer, message);
+            _role.WriteMessage(writer, message);
         }
     }
 
     public override object ReadMessage(ReadOnlySpan<byte> bytes) => bytes is [Mail<TMessage>.Tag, ..]
         ? Packed<Mail<TMessage>>.Read(bytes)
-        : role.ReadMessage(bytes);
-
-    public override byte[] WriteDisk(object disk) => role.WriteDisk(disk);
-
-    public override object ReadDisk(ReadOnlySpan<byte> bytes) => role.ReadDisk(bytes);
-
-    public override byte[] WriteDelta(object earlier, object later) => role.WriteDelta(earlier, later);
-
-    public override object ApplyDelta(object earlier, ReadOnlySpan<byte> delta) => role.ApplyDelta(earlier, delta);
+        : _role.ReadMessage(bytes);
 
     internal override RoleBinding OverReliableLink() => throw new NotSupportedException(
         $"{RoleCode.NameOf(RoleType)} talks with entities, and a move loses messages whatever the links do: let it repeat its requests instead.");
