@@ -34,14 +34,9 @@ public static class FaultJson
     /// <exception cref="FormatException">It is none, or it asks for what makes no sense: a sentence.</exception>
     public static FaultPlan Read(string json)
     {
-        if (JsonShape.Mistake(json, typeof(FaultPlan), Options) is { } wrong)
+        if ((JsonShape.Mistake(json, typeof(FaultPlan), Options) ?? UntimedFault(json)) is { } wrong)
         {
             throw new FormatException($"The fault plan cannot be read: {wrong}");
-        }
-
-        if (UntimedFault(json) is { } untimed)
-        {
-            throw new FormatException($"The fault plan cannot be read: {untimed}");
         }
 
         FaultPlan? plan;

@@ -187,19 +187,8 @@ public static class JsonShape
     /// <summary>A field that is there twice, in upper or lower case: of two values one would be lost.</summary>
     private static string? Twice(JsonElement element)
     {
-        var seen = Set<string>.Empty;
-        foreach (var name in element.EnumerateObject().Select(field => field.Name))
-        {
-            var plain = name.ToLowerInvariant();
-            if (seen.Contains(plain))
-            {
-                return name;
-            }
-
-            seen = seen.Add(plain);
-        }
-
-        return null;
+        var seen = new SortedSet<string>(StringComparer.Ordinal);
+        return element.EnumerateObject().Select(field => field.Name).FirstOrDefault(name => !seen.Add(name.ToLowerInvariant()));
     }
 
     private static string? UnknownField(JsonElement element, JsonTypeInfo shape, JsonSerializerOptions options, string where, string? verb)

@@ -26,16 +26,13 @@ public static class Partition
     /// </summary>
     public static Set<Link> MajorityRing(Set<NodeId> nodes)
     {
-        var ring = nodes.ToSeq();
         var reach = ((nodes.Count / 2) + 1) / 2; // 2 * reach + 1 is a majority
         return Cuts(nodes, (a, b) =>
         {
-            var apart = Math.Abs(IndexOf(ring, a) - IndexOf(ring, b));
-            return Math.Min(apart, ring.Count - apart) > reach;
+            var apart = Math.Abs(nodes.CountBefore(a) - nodes.CountBefore(b));
+            return Math.Min(apart, nodes.Count - apart) > reach;
         });
     }
-
-    private static int IndexOf(Seq<NodeId> ring, NodeId node) => ring.Span.IndexOf(node);
 
     private static Set<Link> Cuts(Set<NodeId> nodes, Func<NodeId, NodeId, bool> cut)
     {
