@@ -30,46 +30,28 @@ public sealed class OneRole<TState, TDisk, TMessage>
     public List<Effect> Effects { get; } = [];
 
     /// <summary>Delivers a message from the given address, such as <c>n2/client</c>.</summary>
-    public OneRole<TState, TDisk, TMessage> Hear(string from, TMessage message)
-    {
+    public OneRole<TState, TDisk, TMessage> Hear(string from, TMessage message) =>
         Take(context => _role.Receive(State, Address.Parse(from), message, context));
-        return this;
-    }
 
     /// <summary>Delivers a message of a shared protocol, such as a client's request, from the given address.</summary>
-    public OneRole<TState, TDisk, TMessage> Hear(string from, ISharedMessage message)
-    {
+    public OneRole<TState, TDisk, TMessage> Hear(string from, ISharedMessage message) =>
         Take(context => _role.Receive(State, Address.Parse(from), message, context));
-        return this;
-    }
 
     /// <summary>Submits a user's command, as an <see cref="Invoke"/> with the given operation number.</summary>
-    public OneRole<TState, TDisk, TMessage> Ask(long operation, object command)
-    {
+    public OneRole<TState, TDisk, TMessage> Ask(long operation, object command) =>
         Take(context => _role.Receive(State, Address.Outside, new Invoke(operation, command), context));
-        return this;
-    }
 
     /// <summary>Delivers one of the algorithm's messages as a user's operation, from <see cref="Address.Outside"/>.</summary>
-    public OneRole<TState, TDisk, TMessage> Ask(TMessage message)
-    {
+    public OneRole<TState, TDisk, TMessage> Ask(TMessage message) =>
         Take(context => _role.Receive(State, Address.Outside, message, context));
-        return this;
-    }
 
     /// <summary>Fires the timer with this name, whether or not the role started it.</summary>
-    public OneRole<TState, TDisk, TMessage> Expire(string timer)
-    {
+    public OneRole<TState, TDisk, TMessage> Expire(string timer) =>
         Take(context => _role.Expire(State, ActorLab.Core.Timer.Fixed(timer, TimeSpan.Zero), context));
-        return this;
-    }
 
     /// <summary>Crashes the role and boots it again from its disk, which is serialized and read back on the way.</summary>
-    public OneRole<TState, TDisk, TMessage> Restart()
-    {
+    public OneRole<TState, TDisk, TMessage> Restart() =>
         Take(context => _role.Boot(_role.ReadDisk(_role.WriteDisk(State.Disk)), context));
-        return this;
-    }
 
     /// <summary>Clears <see cref="Effects"/>. The role's state is unchanged.</summary>
     public OneRole<TState, TDisk, TMessage> Forget()
@@ -82,7 +64,7 @@ public sealed class OneRole<TState, TDisk, TMessage>
     public T[] Sent<T>(string to) => Effects.OfType<Effect.Send>()
         .Where(send => send.To == Address.Parse(to)).Select(send => send.Message).OfType<T>().ToArray();
 
-    private void Take(Func<TurnContext, Step> turn)
+    private OneRole<TState, TDisk, TMessage> Take(Func<TurnContext, Step> turn)
     {
         var before = State?.Disk;
         var step = turn(new TurnContext(
@@ -93,6 +75,8 @@ public sealed class OneRole<TState, TDisk, TMessage>
         {
             Assert.Equal(State.Disk, _role.ApplyDelta(before, _role.WriteDelta(before, State.Disk)));
         }
+
+        return this;
     }
 
     private sealed class NoDice : IChoices

@@ -62,8 +62,7 @@ public static class Patience
     public static async Task Within(TimeSpan limit, Func<Task> act)
     {
         var began = Stopwatch.GetTimestamp();
-        var outer = Deadline.Value;
-        Deadline.Value = Math.Min(outer ?? long.MaxValue, began + Ticks(limit));
+        Deadline.Value = Math.Min(Deadline.Value ?? long.MaxValue, began + Ticks(limit)); // an async method's caller keeps its own value
         try
         {
             await act().WaitAsync(limit + Grace);
@@ -71,10 +70,6 @@ public static class Patience
         catch (TimeoutException e)
         {
             throw new SpecFailure($"The action did not finish within {limit.TotalSeconds:F1} s.", e);
-        }
-        finally
-        {
-            Deadline.Value = outer;
         }
 
         var took = Stopwatch.GetElapsedTime(began);
