@@ -153,11 +153,7 @@ internal sealed class AkkaView
             if (peer is not null)
             {
                 _counts[kind] = _counts.GetValueOrDefault(kind) + 1;
-                _remote.Enqueue(new RemoteLine(_counts.Values.Sum(), Reported.Now, kind, _nameOf(peer), cause));
-                if (_remote.Count > MaxKept)
-                {
-                    _remote.Dequeue();
-                }
+                NodeHistory.Keep(_remote, new RemoteLine(_counts.Values.Sum(), Reported.Now, kind, _nameOf(peer), cause), MaxKept);
             }
             else if (message is DeadLetter letter)
             {

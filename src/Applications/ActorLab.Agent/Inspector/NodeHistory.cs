@@ -125,7 +125,8 @@ internal sealed class NodeHistory(ExtendedActorSystem system, Func<Akka.Actor.Ad
         return new NodeEvent(line.Number, line.At, NodeEvent.Log, level, text[..Math.Min(text.Length, MaxLineLength)]);
     }
 
-    private static void Keep<T>(Queue<T> queue, T item, int max = MaxEvents)
+    /// <summary>Adds an item, and drops the oldest if the queue is then too long.</summary>
+    public static void Keep<T>(Queue<T> queue, T item, int max = MaxEvents)
     {
         queue.Enqueue(item);
         if (queue.Count > max)

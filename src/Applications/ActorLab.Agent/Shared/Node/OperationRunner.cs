@@ -5,24 +5,16 @@ using static ActorLab.Agent.AgentRoutes;
 namespace ActorLab.Agent;
 
 /// <summary>Runs a description's operations inside the application. Status 503 says that one surely had no effect.</summary>
-internal sealed class OperationRunner
+internal sealed class OperationRunner(NodeAgent node)
 {
     /// <summary>The workload that needs no description: <c>member</c> succeeds on a member, <c>whole</c> if it sees all nodes up.</summary>
     public const string Membership = "";
 
     private static readonly TimeSpan ClaimLimit = TimeSpan.FromSeconds(4);
 
-    private readonly NodeAgent _node;
-    private readonly Lazy<ClusterApp> _app;
-    private readonly Lazy<HttpClient> _http;
+    private readonly Lazy<ClusterApp> _app = new(() => Descriptions.Load(node.Config.Description));
+    private readonly Lazy<HttpClient> _http = new(node.NewHttpClient);
     private bool _triesClaims;
-
-    public OperationRunner(NodeAgent agent)
-    {
-        _node = agent;
-        _app = new(() => Descriptions.Load(agent.Config.Description));
-        _http = new(agent.NewHttpClient);
-    }
 
     public ClusterApp Description => _app.Value;
 
@@ -34,16 +26,16 @@ internal sealed class OperationRunner
         }
 
         // No other operation comes before the set-up is done.
-        if (_node.Config.HasClaims && order.Workload != AppDemands.Step && !Interlocked.Exchange(ref _triesClaims, true))
+        if (node.Config.HasClaims && order.Workload != AppDemands.Step && !Interlocked.Exchange(ref _triesClaims, true))
         {
             _ = KeepTryingClaims();
         }
 
         if (order.Workload == Membership)
         {
-            return order.F == "whole" && _node.Config.HasCluster
-                && Missing(order.Members ?? _node.Config.FirstNodes()) is { Length: > 0 } missing
-                ? Refusal(503, $"{_node.Config.Node} sees {string.Join(", ", missing)}.")
+            return order.F == "whole" && node.Config.HasCluster
+                && Missing(order.Members ?? node.Config.FirstNodes()) is { Length: > 0 } missing
+                ? Refusal(503, $"{node.Config.Node} sees {string.Join(", ", missing)}.")
                 : (200, new { });
         }
 
@@ -63,47 +55,47 @@ internal sealed class OperationRunner
     }
 
     public AppNode Here(TimeSpan limit) =>
-        new(Twins.PlaceOf(_node.Config.Node), _node.System, _node.Services, _http, limit) { ReceivedBy = _node.ReceivedBy };
+        new(Twins.PlaceOf(node.Config.Node), node.System, node.Services, _http, limit) { ReceivedBy = node.ReceivedBy };
 
     private async Task KeepTryingClaims()
     {
         while (true)
         {
             await Task.Delay(AgentEvent.TickEvery).ConfigureAwait(false);
-            foreach (var (judge, condition) in _node.IsReady && WhyNotNow() is null ? Description.Conditions : [])
+            foreach (var (judge, condition) in node.IsReady && WhyNotNow() is null ? Description.Conditions : [])
             {
                 var trial = Task.Run(() => condition(Here(ClaimLimit))).WaitAsync(ClaimLimit);
                 await ((Task)trial).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 if (trial.IsCompletedSuccessfully)
                 {
-                    _node.Watch.Claim(judge, trial.Result);
+                    node.Watch.Claim(judge, trial.Result);
                 }
             }
         }
     }
 
     /// <returns>Null if the node takes operations.</returns>
-    private string? WhyNotNow() => _node switch
+    private string? WhyNotNow() => node switch
     {
-        { Config.HasCluster: false } => _node.IsReady ? null : $"{_node.Config.Node} is starting.",
-        { Cluster.IsTerminated: true } => $"The actor system of {_node.Config.Node} has ended, but its process has not.",
+        { Config.HasCluster: false } => node.IsReady ? null : $"{node.Config.Node} is starting.",
+        { Cluster.IsTerminated: true } => $"The actor system of {node.Config.Node} has ended, but its process has not.",
         { IsReady: false } or { Cluster.SelfMember.Status: MemberStatus.Removed or MemberStatus.Joining } =>
-            $"{_node.Config.Node} is not a member of a cluster yet.",
+            $"{node.Config.Node} is not a member of a cluster yet.",
         _ => null,
     };
 
     private string[] Missing(string[] members)
     {
-        var state = _node.Cluster.State;
+        var state = node.Cluster.State;
         return
         [
             .. from name in members
-               let member = state.Members.FirstOrDefault(one => _node.NameOf(one.Address) == name)
+               let member = state.Members.FirstOrDefault(one => node.NameOf(one.Address) == name)
                where member?.Status != MemberStatus.Up || state.Unreachable.Contains(member)
                select member is null ? $"no {name}" : $"{name} as {(member.Status == MemberStatus.Up ? "unreachable" : member.Status)}",
             .. from member in state.Members
-               let name = _node.NameOf(member.Address)
-               where _node.Config.Ports.ContainsKey(name) && !members.Contains(name)
+               let name = node.NameOf(member.Address)
+               where node.Config.Ports.ContainsKey(name) && !members.Contains(name)
                select $"{name} as {member.Status}, although that has ended",
         ];
     }
