@@ -21,9 +21,6 @@ internal static class RegisterProperties
         Explain = world => world.Observed(Observer).Breach,
     };
 
-    /// <summary>Each write has the next version.</summary>
-    public static Coverage Writes => new("write", world => world.Observed(Observer).Newest.Version);
-
     /// <summary>This judge sees values, but no versions.</summary>
     public static HistoryGuarantee Linearizable { get; } = HistoryGuarantee.Linearizable.As(KvStore.Instance, operation => operation with
     {
