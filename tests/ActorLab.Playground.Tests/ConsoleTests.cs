@@ -69,6 +69,7 @@ public sealed class ConsoleTests
     [InlineData("link reorder", "link show", "reorder")]
     [InlineData("partition random --share 1", "partition show", "cut")]
     [InlineData("node pause n2", "node list", "paused")]
+    [InlineData("node pause n2", "node resume n3", "is not paused")]
     [InlineData("clocks drift n2 200", "clocks skew n2 1s", "gains")]
     [InlineData("raft status", "live verdict raft", "Log Matching")]
     public void A_command_shows_what_an_earlier_one_did(string earlier, string line, string said) =>

@@ -64,6 +64,8 @@ internal sealed record ClusterScript(int Nodes, string Settings, int Seconds, pa
             try
             {
                 Note(run.Obey(line).Outputs.Select(output => $"prints: {TextOf(output)}"));
+                Note(run.Now.Marks.Select(mark => mark.Value).Where(mark => mark.Kind == "fault" && mark.At == run.Now.Number)
+                    .Select(mark => $"marks: {mark.Text}"));
             }
             catch (Exception refusal) when (refusal is BadInput or CommandFailed)
             {

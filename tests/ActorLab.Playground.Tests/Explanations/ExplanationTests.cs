@@ -92,6 +92,17 @@ public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper o
         await Transcript(new(2, "n3.akka.cluster.app-version = 9.0.0", 40, new TypedLine(30, "node add"))));
 
     [Fact]
+    public async Task The_time_line_marks_only_the_faults_that_changed_something()
+    {
+        string[] lines =
+            ["node start n2", "node resume n3", "partition heal", "journal heal", "link clear", "node kill n1", "node stop n2"];
+        var transcript = await Transcript(new(3, "", 10, [.. lines.Select(line => new TypedLine(9, line))]));
+
+        Assert.Equal(["kill n1", "stop n2"], transcript.Split('\n').SelectMany(line => line.Split("marks: ").Skip(1)));
+        Assert.Contains("n3 is not paused", transcript, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_account_can_have_any_letters() => Assert.DoesNotContain(
         "refused", await Transcript(new(2, "", 13, new TypedLine(12, "bank deposit zoë 5"))), StringComparison.Ordinal);
 

@@ -126,7 +126,7 @@ internal sealed class ClusterConsole
     {
         (_, "tail") or ("cluster", "status" or "leader") => "is for a cluster of processes. Here the stage shows that.",
         ("live", "spec") => "is for a cluster. Here the button Save as spec does that.",
-        ("journal", "show") or ("fault", _) or ("log", "export") or ("partition", "flap") =>
+        ("journal", "show") or ("fault", _) or ("log", "export") or ("live", "plan") or ("partition", "flap") =>
             "needs a cluster of processes: lab up --run akka starts one.",
         _ => null,
     };

@@ -107,12 +107,15 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         return ended is null ? Replies.Failed([], "You went back to before this command.") : Replies.Of(ended);
     }
 
+    /// <summary>Whether a command of faults left the record as it was. A stop is recorded only when the node has ended.</summary>
+    private bool ChangedNothing(string line) => Recorded.Count == Before?.Recorded.Count
+        && Commands.WordsOf(line) is ["partition" or "link" or "journal", ..] or ["node", not ("stop" or "add"), ..];
+
     private Cached<EventFrame>[] MarksAfter(Cached<EventFrame>[] earlier)
     {
         EventFrame mark;
-        if (Move != "")
+        if (Move != "" && TimedMove.Parse(Move).Line is var line && !ChangedNothing(line))
         {
-            var line = TimedMove.Parse(Move).Line;
             mark = EventFrame.OfFault(Number, line.Split(' ', 2) is ["node" or "partition" or "cluster", var rest] ? rest : line);
         }
         else if ((Array.Find(News, told => told.Kind == AkkaEventKind.Decision) ?? News.FirstOrDefault()) is { } told)

@@ -63,6 +63,8 @@ internal sealed partial class LiveCluster : IFaultHost
                 node.Pause();
                 Note(new FaultAction.Starve(id, Share: 1), action);
                 return null;
+            case FaultAction.Resume when !node.IsDisturbed:
+                return " is not paused";
             case FaultAction.Resume:
                 node.Resume();
                 Note(new FaultAction.Starve(id, Share: 1), action);

@@ -163,6 +163,7 @@ internal sealed class SteeredRun : Run, IFaultHost
     {
         ("partition" or "link", _) => "is for Watch. Here you drop or delay single messages.",
         ("node", "pause" or "resume") => "is for Watch. Here you pause a node by holding back its messages and timers.",
+        ("node", "restart") or ("clocks", _) => "is for Watch.",
         _ => null,
     };
 

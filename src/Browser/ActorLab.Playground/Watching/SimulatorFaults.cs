@@ -18,6 +18,11 @@ internal sealed class SimulatorFaults(SimulationRun run, TimeSpan configuredCloc
     {
         var node = request.Actions is [IOfNode only] ? run.Places.NodeAt(only.Node) : null;
         var wasDown = node is { IsUp: false };
+        if (request.Actions is [FaultAction.Resume] && node is { IsUp: true, IsPaused: false })
+        {
+            return Task.FromResult(new Injected(" is not paused"));
+        }
+
         Array.ForEach(request.Actions, Apply);
         return Task.FromResult(new Injected(wasDown && node is { IsUp: false } ? " is down" : null));
     }

@@ -116,7 +116,7 @@ internal sealed class SpecScript(Set<NodeId> nodes)
                 LeaveOut("node starve");
                 break;
             default:
-                LeaveOut($"the fault {Canonical.Text(fault)}");
+                LeaveOut(FaultWords.Of(fault));
                 break;
         }
     }
