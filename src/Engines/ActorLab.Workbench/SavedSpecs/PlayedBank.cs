@@ -31,6 +31,7 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
 
             private async Task Check(string key, bool mustAnswer)
             {
+                var possible = _possible.GetValueOrDefault(key, [0]);
                 long? total = null;
                 await AwaitAssertAsync(async () =>
                 {
@@ -42,10 +43,14 @@ internal sealed record PlayedBank(int Nodes, Seq<string> Requests, List<PlayedSt
                     total = await Try(branch => Read(branch, key));
                     Assert.True(total is not null || !mustAnswer, $"{key} does not answer.");
                 }, Limit);
-                var possible = _possible.GetValueOrDefault(key, [0]);
                 Assert.True(
                     total is null || possible.Contains(total.Value),
                     $"A write was lost or repeated: {key} is {total}, and must be {string.Join(" or ", possible)}.");
+                lock (_possible)
+                {
+                    // Without faults, a total only grows. A smaller one that stayed possible could hide a later loss.
+                    _possible[key] = [.. possible.Where(other => !mustAnswer || other >= total)];
+                }
             }
 
             /// <summary>Returns null if the request fails, or this node is down.</summary>
