@@ -48,7 +48,7 @@ public sealed record Illustration
         Guarded(() => Label(RunSoFar.Unwrapped(message)) is { } label ? SafeText.Shorten(label, 40) : null, _ => null);
 
     internal List<string> FactsOf(object state) => Guarded(
-        () => Facts?.Invoke(RunSoFar.OwnState(state)).OfType<string>().ToList() ?? [],
+        () => Facts?.Invoke(TurncoatState.Unmask(RunSoFar.WithoutLink(state))).OfType<string>().ToList() ?? [],
         error => [$"its Illustration threw {error.GetType().Name}"]);
 
     /// <summary>A reliable link's acknowledgements are plumbing in every scenario.</summary>
@@ -56,7 +56,7 @@ public sealed record Illustration
         message is ICarrier { Carried: null } || Guarded(() => IsPlumbing(RunSoFar.Unwrapped(message)), _ => false);
 
     internal bool Betrays(object state) =>
-        ReliableLinks.RoleState(state) is var own && (own is TurncoatState || Guarded(() => IsTraitor(own), _ => false));
+        RunSoFar.WithoutLink(state) is var own && (own is TurncoatState || Guarded(() => IsTraitor(own), _ => false));
 
     private static Seq<Figure> Failure(Exception error) =>
         [new Grid("No figure", $"The figure threw {error.GetType().Name}: {error.Message}", [])];

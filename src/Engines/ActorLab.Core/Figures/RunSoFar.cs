@@ -52,7 +52,7 @@ public sealed class RunSoFar
     /// <summary>A node's name, with a word if it is down, cut off from all others, or a traitor.</summary>
     public string NameOf(NodeId node)
     {
-        var isTraitor = _states.Exists(role => role.Address.Node == node && ReliableLinks.RoleState(role.State) is TurncoatState);
+        var isTraitor = _states.Exists(role => role.Address.Node == node && WithoutLink(role.State) is TurncoatState);
         var isCutOff = !Cuts.IsEmpty && _states.Select(role => role.Address.Node)
             .All(other => other == node || (Cuts.Contains(new Link(node, other)) && Cuts.Contains(new Link(other, node))));
         return !IsUp(node) ? $"{node} (down)"
@@ -64,6 +64,8 @@ public sealed class RunSoFar
     /// <summary>Some turns as the spots of a timeline, in their order, each on its node's lane. Their ids are their places.</summary>
     public Seq<Spot> SpotsOf(IEnumerable<int> places, Func<int, Box> label) =>
         [.. places.Distinct().Order().Select((place, i) => new Spot($"{place}", Turns[place].Where.Node.Name, i, label(place)))];
+
+    internal static object WithoutLink(object state) => (state as IWrapped)?.Within ?? state;
 
     internal static object Unwrapped(object message) => (message as ICarrier)?.Carried ?? message;
 
@@ -80,7 +82,7 @@ public sealed class RunSoFar
     private static bool IsWrapped(Happening turn) => turn.After is IWrapped or TurncoatState || turn.Before is TurncoatState
         || turn.Received is ICarrier || turn.Effects.Any(effect => effect is Effect.Send { Message: ICarrier });
 
-    internal static object OwnState(object state) => TurncoatState.Unmask(ReliableLinks.RoleState(state));
+    private static object OwnState(object state) => TurncoatState.Unmask(WithoutLink(state));
 
     private List<PastMessage> FollowMessages()
     {

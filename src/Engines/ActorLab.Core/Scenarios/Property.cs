@@ -75,11 +75,18 @@ public abstract record Property(string Name, string Claim)
     };
 
     /// <summary>The headline of a failure that comes with a false premise; null if all premises are true.</summary>
-    internal string? HeadlineOfFailure(IWorld world, FaultsSoFar faults) => Figures.Illustration.Guarded(
-        () => Assumes.Select(premise => premise.Breach(world, faults)).FirstOrDefault(clause => clause is not null) is { } breach
-            ? $"{Name} fails, because {breach.TrimEnd('.')}."
-            : null,
-        error => $"{Name} fails, and one of its premises threw {error.GetType().Name}.");
+    internal string? HeadlineOfFailure(IWorld world, FaultsSoFar faults)
+    {
+        try
+        {
+            var breach = Assumes.Select(premise => premise.Breach(world, faults)).FirstOrDefault(clause => clause is not null);
+            return breach is null ? null : $"{Name} fails, because {breach.TrimEnd('.')}.";
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            return $"{Name} fails, and one of its premises threw {error.GetType().Name}.";
+        }
+    }
 
     /// <summary>A safety property: it must hold in every reachable world.</summary>
     public sealed record Always(string Name, string Claim, Func<IWorld, bool> Holds) : Property(Name, Claim)

@@ -23,7 +23,7 @@ internal sealed record ActorDetails(string Path, string Type, FieldFrame[] Disk,
     {
         var disk = new List<FieldFrame>();
         var memory = new List<FieldFrame>();
-        foreach (var (path, _, text) in Canonical.ChangesWithoutBefore(null, RunSoFar.OwnState(state)))
+        foreach (var (path, _, text) in Canonical.ChangesWithoutBefore(null, TurncoatState.Unmask(ReliableLinks.RoleState(state))))
         {
             if (path.Split('.', '[', '{')[0] != "Disk")
             {
