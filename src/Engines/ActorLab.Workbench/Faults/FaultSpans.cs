@@ -7,11 +7,11 @@ namespace ActorLab.Lab;
 internal static class FaultSpans
 {
     public static bool IsRepair(FaultAction action) => action
-        is Restart or RestartAll or Resume or Heal or Repair or Slow { By.Most: 0 } or Lose { Probability: 0 } or Duplicate { Probability: 0 }
+        is Restart or RestartAll or Resume or Heal or Repair or Slow { By.Most: 0 } or Lose { Probability: 0 }
         or Messages { Rules.IsEmpty: true } or SetLinks { Rules.IsEmpty: true } or Clock { Offset.Ticks: 0, DriftPerSecond.Ticks: 0 }
         or Journal { Delay.Ticks: 0, Fails: false } or Service { Delay.Ticks: 0, IsDown: false, LosesAnswers: false }
         or Database { IsOver: true } or Plugin { IsOver: true } or HostFault { IsOver: true } or RedisFault { IsOver: true }
-        or Starve { Share: 1 } or Disarm;
+        or Duplicate { Probability: 0 } or Starve { Share: 1 } or Disarm;
 
     public static bool Ends(FaultAction fault, FaultAction later) => (fault, later) switch
     {
@@ -24,7 +24,8 @@ internal static class FaultSpans
         (Service service, Service next) => service.Host == next.Host,
         (Database database, Database next) => database.Trouble == next.Trouble && database.Node == next.Node,
         (Plugin plugin, Plugin next) => plugin.Trouble == next.Trouble && plugin.Node == next.Node,
-        (HostFault { Trouble: HostTrouble.Resets } host, _) => later is HostFault { Trouble: HostTrouble.Resets } next && host.Node == next.Node,
+        (HostFault { Trouble: HostTrouble.Resets } host, _) =>
+            later is HostFault { Trouble: HostTrouble.Resets } next && host.Node == next.Node,
         (RedisFault redis, RedisFault next) => redis.Trouble == next.Trouble,
 
         // These outlast a restart of their node. Every other fault of a node ends there.
@@ -46,7 +47,8 @@ internal static class FaultSpans
             if (IsRepair(one.Action) ? open.Exists(fault => Ends(fault, one.Action)) : kept.Contains(one))
             {
                 schedule.Add(one);
-                open.RemoveAll(fault => Ends(fault, one.Action) && (fault, one.Action) is not (PowerCut, Restart)); // that starts one node of all
+                // After a power cut, a restart starts only one node.
+                open.RemoveAll(fault => Ends(fault, one.Action) && (fault, one.Action) is not (PowerCut, Restart));
                 open.AddRange(IsRepair(one.Action) ? [] : [one.Action]);
             }
         }
