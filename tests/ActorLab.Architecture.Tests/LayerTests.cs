@@ -53,17 +53,23 @@ public sealed class LayerTests
         ["ActorLab.Playground"] =
         [
             "ActorLab.Core", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation", "ActorLab.Console", "ActorLab.Workbench",
-            "ActorLab.Exhibits",
+            "ActorLab.Exhibits", "ActorLab.Seeded",
         ],
         ["ActorLab.BrowserCluster"] =
         [
             "ActorLab.Core", "ActorLab.Console", "ActorLab.Workbench", "ActorLab.Seeded", "ActorLab.Agent",
             "ActorLab.Inspection", "ActorLab.Bank", "ActorLab.Playground", "ActorLab.Exhibits",
         ],
+        ["ActorLab.BrowserPrograms"] =
+        [
+            "ActorLab.Core", "ActorLab.Console", "ActorLab.Workbench", "ActorLab.Seeded", "ActorLab.Agent", "ActorLab.Inspection",
+            "ActorLab.Cluster", "ActorLab.Controller", "ActorLab.Applications", "ActorLab.Playground", "ActorLab.BrowserCluster",
+        ],
         ["ActorLab.Site"] =
         [
             "ActorLab.Core", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Playground",
             "ActorLab.Cluster", "ActorLab.Console", "ActorLab.Exhibits", "ActorLab.Seeded", "ActorLab.Bank", "ActorLab.BrowserCluster",
+            "ActorLab.BrowserPrograms",
         ],
         ["pbm"] = ["ActorLab.Console", "ActorLab.Core"],
     };

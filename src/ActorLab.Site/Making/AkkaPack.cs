@@ -1,9 +1,8 @@
-using ActorLab.BrowserCluster;
 using ActorLab.Seeded;
 
 namespace ActorLab.Playground;
 
-/// <summary>The assemblies that run Akka.Cluster in a browser. Akka's own are as published, and two of .NET's have hooks.</summary>
+/// <summary>The assemblies that run Akka.Cluster in a browser.</summary>
 internal static class AkkaPack
 {
     /// <summary>Settings name their types, and Akka creates its actors by reflection.</summary>
@@ -21,17 +20,23 @@ internal static class AkkaPack
         "System.Configuration.ConfigurationManager", "ActorLab.Exhibits",
     ];
 
-    /// <summary>What a reader's actors may refer to, beside the assemblies that the exhibits use.</summary>
-    public static readonly string[] Modules = ["Akka.Cluster.Tools", "Akka.Cluster.Sharding", "Akka.Persistence", "Newtonsoft.Json"];
+    /// <summary>What the engine for a reader's code needs beside these, and beside the libraries that such code may refer to.</summary>
+    public static readonly string[] ForPrograms =
+    [
+        "ActorLab.BrowserPrograms", "ActorLab.Applications", "Microsoft.Extensions.Diagnostics", "Microsoft.Extensions.FileSystemGlobbing",
+        "Microsoft.Extensions.Logging.EventLog", "Microsoft.Extensions.Logging.EventSource",
+    ];
 
-    public static List<SiteFile> WithHooks(List<SiteFile> files)
+    /// <param name="files">With all assemblies that the hooks name.</param>
+    /// <param name="owners">The classes that have the hooks.</param>
+    public static List<SiteFile> WithHooks(List<SiteFile> files, params Type[] owners)
     {
         var folder = Directory.CreateTempSubdirectory("actorlab-hooks-");
         try
         {
             var patched = folder.CreateSubdirectory("patched").FullName;
             files.ForEach(file => File.WriteAllBytes(Path.Combine(folder.FullName, file.Name), file.Bytes));
-            Patcher.Patch(folder.FullName, patched, [.. HookAttribute.SitesOf(typeof(LoopHooks)).Select(hook => hook.Site)]);
+            Patcher.Patch(folder.FullName, patched, [.. owners.SelectMany(HookAttribute.SitesOf).Select(hook => hook.Site)]);
             return files.ConvertAll(file =>
                 Path.Combine(patched, file.Name) is var path && File.Exists(path) ? file with { Bytes = File.ReadAllBytes(path) } : file);
         }

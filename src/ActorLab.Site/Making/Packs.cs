@@ -4,6 +4,8 @@ using System.Reflection.PortableExecutable;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using ActorLab.BrowserCluster;
+using ActorLab.BrowserPrograms;
 
 namespace ActorLab.Playground;
 
@@ -15,7 +17,7 @@ namespace ActorLab.Playground;
 /// The page starts with <c>runtime</c> and <c>lean</c>, which is trimmed to what the lab's own algorithms use. For a reader's code and for
 /// files it takes <c>whole</c> instead, and it adds the others when the engine misses one of their assemblies.
 /// Akka.Cluster runs on <c>runtime</c> and <c>akka</c> alone. A reader's actors need nothing to be trimmed: they are compiled against
-/// <c>exhibits</c> and <c>akka-modules</c>, and run with <c>akka-host</c> too, whose hooked assemblies replace those of <c>whole</c>.
+/// <c>exhibits</c> and <c>akka-modules</c>, and run with <c>akka-host</c> too, whose hooked assemblies replace those of the others.
 /// Size does not matter on loopback, so only a published site is trimmed and compressed.
 /// </remarks>
 internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
@@ -41,15 +43,22 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
     private static readonly string[] CommandLine = ["System.CommandLine", "Spectre.Console", "Spectre.Console.Ansi", "Serilog"];
 
     private static readonly string[] Compiler =
-        ["Microsoft.CodeAnalysis", "Microsoft.CodeAnalysis.CSharp", "Mono.Cecil", "Mono.Cecil.Rocks"];
+        ["Microsoft.CodeAnalysis", "Microsoft.CodeAnalysis.CSharp", "Mono.Cecil", "Mono.Cecil.Rocks", "ActorLab.Seeded"];
     private static readonly string[] Runtime = ["dotnet.js", "dotnet.runtime.js", "dotnet.native.js", "dotnet.native.wasm"];
+
+    /// <summary>What a reader's Akka.NET code may refer to, beside the assemblies that the exhibits use.</summary>
+    private static readonly string[] Modules = [.. ProgramLibraries.OfPackages.Except(Exhibits)];
+
+    /// <summary>What only the engine for that code has.</summary>
+    private static readonly string[] Host =
+        [.. AkkaPack.Assemblies.Concat(AkkaPack.ForPrograms).Except([.. Modules, .. Exhibits, .. Signatures])];
 
     /// <summary>Their handlers report the lines that they run.</summary>
     private static readonly string[] WithRoles = ["ActorLab.Algorithms", "ActorLab.Exhibits"];
 
     /// <summary>The assemblies of other people's packages.</summary>
     public static IEnumerable<string> Libraries => Engine.Concat(Signatures).Concat(Exhibits).Concat(CommandLine).Concat(Compiler)
-        .Union(AkkaPack.Assemblies).Where(name => !name.StartsWith("ActorLab.", StringComparison.Ordinal));
+        .Union([.. Modules, .. Host]).Where(name => !name.StartsWith("ActorLab.", StringComparison.Ordinal));
 
     /// <summary>Adds the packs to the site, and returns their list for the page.</summary>
     public JsonObject Add()
@@ -63,8 +72,8 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
             ("runtime", runtime), ("whole", whole), ("signatures", signatures),
             ("exhibits", FilesOf(Exhibits)), ("commands", FilesOf(CommandLine)), ("compiler", FilesOf(Compiler)),
             ("akka", [.. whole.Where(file => file.Name != NotInLean), .. FilesOf(AkkaPack.Assemblies)]),
-            ("akka-modules", FilesOf(AkkaPack.Modules)),
-            ("akka-host", [.. whole, .. FilesOf(AkkaPack.Assemblies.Except([.. AkkaPack.Modules, .. Exhibits, .. Signatures]))]),
+            ("akka-modules", FilesOf(Modules)),
+            ("akka-host", [.. whole, .. FilesOf([.. Exhibits, .. Modules, .. Host])]),
         ];
         return new JsonObject(packs.Select(pack => KeyValuePair.Create(pack.Name, (JsonNode?)Add(pack.Name, pack.Files))));
 
@@ -95,9 +104,9 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 
     private static List<SiteFile> Hooked(string name, List<SiteFile> files) => name switch
     {
-        "akka" => AkkaPack.WithHooks(files),
-        "akka-host" => AkkaPack.WithHooks(files)
-            .FindAll(file => !files.Contains(file) || AkkaPack.Assemblies.Contains(Path.GetFileNameWithoutExtension(file.Name))),
+        "akka" => AkkaPack.WithHooks(files, typeof(LoopHooks)),
+        "akka-host" => AkkaPack.WithHooks(files, ProgramHooks.Owners)
+            .FindAll(file => !files.Contains(file) || Host.Contains(Path.GetFileNameWithoutExtension(file.Name))),
         _ => files,
     };
 

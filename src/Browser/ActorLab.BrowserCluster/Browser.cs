@@ -17,7 +17,7 @@ internal static partial class Browser
     {
         Interpreter.KeepReflectionNative();
         _ = new EventLoop(0);
-        LoopHooks.Install();
+        LoopHooks.Install([typeof(LoopHooks)]);
         return new ClusterEngine(Report);
     }
 

@@ -13,12 +13,14 @@ internal sealed record SettingsReport(string? ForLink, List<HoconSetting> Used, 
 internal sealed record RunReport(string TraceHash, RequestTotals Requests, AkkaEvent[] Events);
 
 /// <summary>Answers the page's requests, in the protocol of the algorithms' <see cref="Engine"/>. It holds one run or lesson.</summary>
-internal sealed class ClusterEngine(Action<string> report)
+/// <param name="report">Tells the page how far a long answer is.</param>
+/// <param name="loadProgram">Loads a compiled program; null in the small engine, which has only what the bank needs.</param>
+internal sealed class ClusterEngine(Action<string> report, Func<Compiled, IPageApplication>? loadProgram = null)
 {
     private const int MaxMomentsAtOnce = 20;
 
     private ClusterRun? _run;
-    private byte[]? _code;
+    private IPageApplication _application = new BranchApplication();
 
     private LessonDesk Lessons => field ??= new((plan, _) => new ClusterLessonHost(plan, report));
 
@@ -26,28 +28,31 @@ internal sealed class ClusterEngine(Action<string> report)
 
     public object? Answer(JsonNode request) => request.Text("do") switch
     {
-        "use" => Use(request.TextOrNull("assembly")),
+        "use" => Use(request),
         "open" => Open(request.Object("saved")),
         "settings" => Examine(request.TextOrNull("hocon")),
         "report" => new RunReport($"{Run.Now.TraceHash:x16}", Run.Now.Requests, [.. Run.Now.Path().SelectMany(moment => moment.News)]),
         "command" => Obey(request.Text("line")),
-        "spec" => ClusterSpec.Answer(Run, request),
+        "spec" => _application.ToSpec(Run, request),
         "reply" => Run.Now.ReplyTo(request.Text("id")),
         "lesson" => Lessons.Answer(request),
         var move => Move(move, request),
     };
 
     /// <summary>Says whose actors the next runs have: a reader's, or else the bank's.</summary>
-    private object? Use(string? assembly)
+    private object? Use(JsonNode request)
     {
-        _code = assembly is null ? null : Convert.FromBase64String(assembly);
+        var code = request.TextOrNull("assembly") is { } text ? Compiled.Parse(text) : null;
         _run = null;
+        _application = code is not null && Holders.KindOf(request.Text("kind")) == CodeKind.Program
+            ? loadProgram!(code)
+            : new BranchApplication(code?.Assemblies[0]);
         return null;
     }
 
     private SettingsReport Examine(string? hocon)
     {
-        var settings = new NodeSettings(hocon, hasOwnCode: _code is not null);
+        var settings = _application.SettingsOf(hocon);
         return new SettingsReport(settings.ForLink, settings.Used, settings.Ignored);
     }
 
@@ -57,7 +62,7 @@ internal sealed class ClusterEngine(Action<string> report)
         var branch = saved.Count("branch") ?? 0;
         var at = saved.Count("at") ?? int.MaxValue;
         string? trouble = null;
-        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")) with { Code = _code }, report);
+        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")), _application, report);
         foreach (var moves in branches)
         {
             Run.GoTo(0);
@@ -67,7 +72,7 @@ internal sealed class ClusterEngine(Action<string> report)
                 {
                     Run.Restore(move);
                 }
-                catch (BadInput) when (_code is not null && Run.Now.Ending is not null)
+                catch (BadInput) when (_application.IsOwn && Run.Now.Ending is not null)
                 {
                     break; // The frame says why the run has ended.
                 }

@@ -222,6 +222,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
                 ["endLine"] = mistake.EndLine,
                 ["endColumn"] = mistake.EndColumn,
                 ["text"] = mistake.Text,
+                ["isWarning"] = mistake.IsWarning,
             }),
         };
     }

@@ -11,3 +11,4 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("pbm")]
 [assembly: InternalsVisibleTo("ActorLab.Playground")]
 [assembly: InternalsVisibleTo("ActorLab.BrowserCluster")]
+[assembly: InternalsVisibleTo("ActorLab.BrowserPrograms")]

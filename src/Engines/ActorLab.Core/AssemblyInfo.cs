@@ -15,4 +15,5 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("lab")]
 [assembly: InternalsVisibleTo("ActorLab.Playground")]
 [assembly: InternalsVisibleTo("ActorLab.BrowserCluster")]
+[assembly: InternalsVisibleTo("ActorLab.BrowserPrograms")]
 [assembly: InternalsVisibleTo("ActorLab.Site")]

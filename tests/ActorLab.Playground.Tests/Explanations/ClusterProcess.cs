@@ -20,7 +20,7 @@ public sealed class ClusterProcess : IDisposable
         using var input = new StreamReader(System.Console.OpenStandardInput());
         using var output = new StreamWriter(System.Console.OpenStandardOutput()) { AutoFlush = true };
         _ = new EventLoop(0);
-        LoopHooks.Install();
+        LoopHooks.Install([typeof(LoopHooks)]);
         while (input.ReadLine() is { } line)
         {
             output.WriteLine(JsonSerializer.Serialize(JsonSerializer.Deserialize<ClusterScript>(line)!.Play()));

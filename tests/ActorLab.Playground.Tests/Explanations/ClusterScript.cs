@@ -25,7 +25,8 @@ internal sealed record ClusterScript(int Nodes, string Settings, int Seconds, pa
     /// <summary>Only for the <see cref="ClusterProcess"/>.</summary>
     public PlayedScript Play()
     {
-        var run = new ClusterRun(new ClusterSetup(Seed, Nodes, Accounts: 30, Rate: 4, $"{BankSettings.Editable}\n{Settings}"), _ => { });
+        var setup = new ClusterSetup(Seed, Nodes, Accounts: 30, Rate: 4, $"{BankSettings.Editable}\n{Settings}");
+        var run = new ClusterRun(setup, new BranchApplication(), _ => { });
         MemoryLease.Reset();
         if (UsesLease)
         {

@@ -35,6 +35,9 @@ internal sealed class AppWorkload(Application application) : IWorkload
     /// </summary>
     public Seq<ScheduledOperation>? Script { get; init; }
 
+    /// <summary>A key for which this is true is only read: see <see cref="AppWatch.IsInDoubt"/>.</summary>
+    public Func<string, bool> IsInDoubt { get; init; } = _ => false;
+
     public Seq<Call> First => [.. (Script ?? []).Select(CallOf)];
 
     public TimeSpan Think => TimeSpan.FromMilliseconds(_drawn.Count == 0 ? 2_000 : 500);
@@ -53,6 +56,8 @@ internal sealed class AppWorkload(Application application) : IWorkload
     /// <summary>Whether it has operations of the description's own, and nothing that reads their replies.</summary>
     public bool HasOnlyOwn => _drawn.Count > 0 && application.Workloads.All(one => one.Kind == WorkloadKind.Operation)
         && application.Demands is { Claims: [], Scenario: [] };
+
+    public int OwnCalls => _own.Count;
 
     public int OwnAcknowledged => _own.Values.Count(one => one.IsAcknowledged);
 
@@ -169,6 +174,11 @@ internal sealed class AppWorkload(Application application) : IWorkload
             }),
         };
 
+    /// <summary>Adds to a set or a counter, or writes a register.</summary>
+    public static Call Write(Address client, WorkloadManifest workload, string key, long value) => workload.Kind == WorkloadKind.Register
+        ? Plain(client, workload.Name, "write", key, value) with { Command = new ObjectCommand.Write($"{value}") { Key = key } }
+        : Plain(client, workload.Name, "add", key, value);
+
     private static Call Transfer(Address client, WorkloadManifest bank, Random dice)
     {
         var from = dice.Next(bank.Keys);
@@ -201,15 +211,12 @@ internal sealed class AppWorkload(Application application) : IWorkload
         var workload = choice[writes % choice.Count ?? dice.Next(choice.Count)];
         var unique = (number * application.Nodes.Count) + (client.Node.Name[^1] - '0');
         var key = KeysOf(workload).ElementAt(dice.Next(KeysOf(workload).Count()));
-        var reads = onlyReads ? 0 : writes is null ? dice.Next(10) : 9;
+        var reads = onlyReads || IsInDoubt(key) ? 0 : writes is null ? dice.Next(10) : 9;
         return workload.Kind switch
         {
-            WorkloadKind.Set when reads > 1 => Plain(client, workload.Name, "add", key, unique),
-            WorkloadKind.Counter when reads > 1 => Plain(client, workload.Name, "add", key, dice.Next(1, 10)),
-            WorkloadKind.Register when reads > 4 => Plain(client, workload.Name, "write", key, unique) with
-            {
-                Command = new ObjectCommand.Write($"{unique}") { Key = key },
-            },
+            WorkloadKind.Set when reads > 1 => Write(client, workload, key, unique),
+            WorkloadKind.Counter when reads > 1 => Write(client, workload, key, dice.Next(1, 10)),
+            WorkloadKind.Register when reads > 4 => Write(client, workload, key, unique),
             WorkloadKind.Queue => reads > 3
                 ? Plain(client, workload.Name, "enqueue", key, unique)
                 : Plain(client, workload.Name, "dequeue", key),
@@ -220,7 +227,8 @@ internal sealed class AppWorkload(Application application) : IWorkload
         };
     }
 
-    private Call Own(Address client, string name, long number)
+    /// <summary>Calls an operation of the description's own, with a number that no other call has.</summary>
+    public Call Own(Address client, string name, long number)
     {
         var sent = _own[number] = new AppOperation(name, client.Node.Name, number, IsAcknowledged: false, null);
         return Noting(Plain(client, name, name, null, number), end =>

@@ -62,16 +62,9 @@ internal sealed class LiveApp
 
     public IReadOnlyList<LiveVerdict> Verdicts()
     {
-        var hasWrites = _app.Application.Workloads.Any(IsJudged);
-        var others =
-            from workload in _app.Application.Workloads
-            where !IsJudged(workload) && workload.Kind != WorkloadKind.Operation
-            select new LiveVerdict(
-                $"{workload.Kind} {workload.Name}", "The answers are what the description allows.", RunVerdict.NotReached, 0,
-                "It needs a whole history: lab test and lab simulate judge it.");
         lock (_gate)
         {
-            return [.. _watch.Verdicts(TraceRing.Now).Where(verdict => hasWrites || verdict.Name != KeptWrites.Name), .. others];
+            return [.. WatchedOrders.Verdicts(_watch, _app.Application.Workloads, TraceRing.Now, "lab test and lab simulate judge it")];
         }
     }
 
@@ -114,12 +107,7 @@ internal sealed class LiveApp
             JsonNode json => json.ToJsonString(),
             var other => RecordWords.Of(other),
         };
-        object? reply = null;
-        if (ended.Outcome == Outcome.Ok && pending.Request is { Key: not null, Adds: null } read)
-        {
-            reply = read.IsOfSet ? (ended.Reply as JsonArray ?? []).GetValues<long>().ToArray() : (long)(JsonNode)ended.Reply!;
-        }
-
+        var reply = ended.Outcome == Outcome.Ok ? WatchedOrders.ReplyTo(pending.Request, ended.Reply as JsonNode) : null;
         lock (_gate)
         {
             _watch.End(pending, TraceRing.Now, ended.Outcome, Secrets.Shorten(answer, 200), reply);
@@ -159,8 +147,6 @@ internal sealed class LiveApp
         }
     }
 
-    private static bool IsJudged(WorkloadManifest workload) => workload.Kind is WorkloadKind.Counter or WorkloadKind.Set;
-
     private static bool IsAlive(NodeInfo node) => node.Life is NodeLife.Running or NodeLife.Paused;
 
     private bool HasFaults() => _faults.Flapping is not null
@@ -174,30 +160,14 @@ internal sealed class LiveApp
     private (Call Call, PendingRequest Pending) Begin()
     {
         // A new one each time, because a workload remembers its operations, and nodes may have been added.
-        var workload = new AppWorkload(_app.Application);
+        var workload = new AppWorkload(_app.Application) { IsInDoubt = _watch.IsInDoubt };
         lock (_gate)
         {
             // Like a load balancer, it leaves out the nodes that are not ready. If none is, the requests are lost.
             var clients = workload.Clients.Where(Serves).DefaultIfEmpty(workload.Clients[0]).ToList();
             var client = clients[(int)(++_number % clients.Count)];
             var call = workload.Next(client, _number, Random.Shared.Next(), users: 1);
-            var order = (OperationOrder)call.Request.Body!;
-            var judged = _app.Application.Workloads.FirstOrDefault(known => known.Name == order.Workload && IsJudged(known));
-            if (judged is not null && _watch.IsInDoubt(order.Key))
-            {
-                call = AppWorkload.Read(client, judged, order.Key, isFinal: false);
-                order = (OperationOrder)call.Request.Body!;
-            }
-
-            var value = order.F is "add" or "write" or "enqueue" ? $"{order.Value}" : "";
-            var isOperation = _app.Application.Workloads.Any(known => known.Name == order.Workload && known.Kind == WorkloadKind.Operation);
-            var request = new WatchedRequest(client.Node.Name, $"{order.F} {order.Key} {value}".TrimEnd())
-            {
-                Kind = isOperation ? order.Workload : $"{order.F} {order.Workload}",
-                Key = judged is null ? null : order.Key,
-                IsOfSet = judged?.Kind == WorkloadKind.Set,
-                Adds = order.F == "add" ? order.Value : null,
-            };
+            var request = WatchedOrders.RequestOf((OperationOrder)call.Request.Body!, client.Node.Name, _app.Application.Workloads);
             return (call, _watch.Begin(request, TraceRing.Now));
         }
     }

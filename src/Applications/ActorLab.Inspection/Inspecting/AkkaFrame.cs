@@ -24,8 +24,32 @@ internal sealed record AkkaFrame(
     /// <summary>What a reader's own actors have logged in the browser, the newest first; null for any other application.</summary>
     public AkkaLogLine[]? OwnLog { get; init; }
 
+    /// <summary>What the browser knows of a reader's program; null for any other application.</summary>
+    public ProgramFrame? Program { get; init; }
+
     /// <summary>The parts of the stage that a lesson has introduced so far; null to show all.</summary>
     public string[]? Parts { get; init; }
+}
+
+/// <param name="Replaced">What the lab has put in the place of the program's own settings, a sentence each.</param>
+/// <param name="Reading">The nodes that wait for a line of input.</param>
+/// <param name="Clients">How far the clients of its description are.</param>
+internal sealed record ProgramFrame(string[] Replaced, string[] Reading, ClientsPhase Clients);
+
+internal enum ClientsPhase
+{
+    /// <summary>The program has no description.</summary>
+    None,
+
+    /// <summary>The nodes do not serve yet.</summary>
+    Waiting,
+    Sending,
+
+    /// <summary>The faults have ended. The nodes recover, and then the last reads are sent.</summary>
+    Finishing,
+
+    /// <summary>The whole history has been checked.</summary>
+    Finished,
 }
 
 /// <param name="Node">Null for the journal, which is on no node.</param>
@@ -39,7 +63,11 @@ internal sealed record HeldValue(string? Node, string Part, string Name, string 
 /// <param name="Life">What it is doing.</param>
 /// <param name="IsStale">Whether it is paused or does not answer, so that its snapshot shows the past.</param>
 /// <param name="View">Null while the process is down, and before its first answer.</param>
-internal sealed record AkkaNode(string Name, NodeState Life, bool IsStale, NodeSnapshot? View);
+internal sealed record AkkaNode(string Name, NodeState Life, bool IsStale, NodeSnapshot? View)
+{
+    /// <summary>Whether its program has no cluster, and so never has a view. Only the browser runs such nodes.</summary>
+    public bool IsStandalone { get; init; }
+}
 
 internal enum SingletonPhase
 {

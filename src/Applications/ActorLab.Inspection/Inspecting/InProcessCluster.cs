@@ -30,7 +30,9 @@ internal sealed class InProcessCluster(Func<AkkaFrame> frame, Func<string, AkkaV
 
     private List<string> Answering()
     {
-        List<string> names = [.. frame().Nodes.Where(node => node is { IsStale: false, View: not null }).Select(node => node.Name)];
+        var names = frame().Nodes
+            .Where(node => node is { IsStale: false, View: not null } or { IsStandalone: true, Life: NodeState.Running })
+            .Select(node => node.Name).ToList();
         return names.Count > 0 ? names : throw new CommandFailed("No node answers.");
     }
 

@@ -207,7 +207,7 @@ internal sealed unsafe class StaticFields
             }
 
             Runner = null;
-            if (HookSwitch.IsOn)
+            if (HookSwitch.IsOn && !OperatingSystem.IsBrowser()) // a browser has no world, and no other thread to wake
             {
                 World.Current.Signal(this);
             }

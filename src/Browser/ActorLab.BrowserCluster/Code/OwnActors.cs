@@ -9,9 +9,10 @@ using Akka.Actor;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>Shows a reader's actors on their node's card, each with its simple fields. It runs none of the reader's code.</summary>
-internal sealed class OwnActors(Assembly own)
+internal sealed class OwnActors(Assembly[] own)
 {
-    private const int MaxActors = 4;
+    private const int MaxActorsOfMember = 4;
+    private const int MaxActorsOfStandalone = 16;
     private const int MaxFields = 3;
     private const int MaxText = 24;
     private const int LongAwaitSeconds = 20;
@@ -24,19 +25,20 @@ internal sealed class OwnActors(Assembly own)
     public IEnumerable<HeldValue> On(string node, ExtendedActorSystem system)
     {
         var actors = new[] { system.Guardian, ActorTree.Find(system, "/system/sharding") }.OfType<IActorRef>()
-            .SelectMany(ActorTree.Unsorted).Where(actor => ActorTree.InstanceOf(actor)?.GetType().Assembly == own)
+            .SelectMany(ActorTree.Unsorted).Where(actor => own.Contains(ActorTree.InstanceOf(actor)?.GetType().Assembly))
             .OrderBy(actor => actor.Path.Depth).ThenBy(actor => actor.Path.Name, StringComparer.Ordinal).ToList();
+        var room = system.Settings.HasCluster ? MaxActorsOfMember : MaxActorsOfStandalone;
         actors.ForEach(actor => NoticeLongAwait(node, actor));
-        foreach (var actor in actors.Take(MaxActors))
+        foreach (var actor in actors.Take(room))
         {
             var name = ActorTree.NameOf(actor.Path);
             var fields = FieldsOf(ActorTree.InstanceOf(actor)!, name, depth: 1).Take(MaxFields);
             yield return new(node, "actor", SafeText.Shorten(name, MaxText), string.Join(", ", fields));
         }
 
-        if (actors.Count > MaxActors)
+        if (actors.Count > room)
         {
-            yield return new(node, "actor", $"and {Counted.Of(actors.Count - MaxActors, "more actor")}", "");
+            yield return new(node, "actor", $"and {Counted.Of(actors.Count - room, "more actor")}", "");
         }
     }
 

@@ -8,73 +8,124 @@ using Akka.Event;
 
 namespace ActorLab.BrowserCluster;
 
-/// <summary>What a reader's actors log or print, with their failures and the messages of theirs that nobody handles.</summary>
-internal sealed class OwnLog(Assembly own) : TextWriter
+/// <summary>What a reader's code logs or prints, with the failures of its actors and the messages of theirs that nobody handles.</summary>
+internal sealed class OwnLog : TextWriter
 {
-    private const int MaxLines = 60;
+    private const int MaxKept = 10_000;
+    private const int MaxInFrame = 60;
     private const int MaxLength = 400;
 
+    private readonly Assembly[] _own;
     private readonly Queue<AkkaLogLine> _lines = new();
-    private readonly StringBuilder _printed = new();
 
-    /// <summary>The newest first.</summary>
-    public AkkaLogLine[] Lines => [.. _lines.Reverse()];
+    /// <summary>By node, the line that it has begun to print.</summary>
+    private readonly Dictionary<string, StringBuilder> _printing = [];
+
+    private AkkaLogLine[]? _newest;
+
+    /// <summary>From now on it takes all that is written to the console.</summary>
+    public OwnLog(Assembly[] own)
+    {
+        _own = own;
+        System.Console.SetOut(this);
+        System.Console.SetError(this);
+    }
+
+    /// <summary>The last lines, the newest first.</summary>
+    public AkkaLogLine[] Lines => _newest ??= [.. _lines.Reverse().Take(MaxInFrame)];
+
+    /// <summary>All that are kept, the oldest first.</summary>
+    public IEnumerable<AkkaLogLine> All => _lines;
 
     public override Encoding Encoding => Encoding.UTF8;
 
-    public void Watch(ExtendedActorSystem system, string node) =>
-        EventTap.On(system, message => Hear(node, message), typeof(LogEvent), typeof(AllDeadLetters));
+    /// <param name="system">Without a cluster, all of its log is shown. A cluster's own lines are in the inspector's log.</param>
+    /// <param name="node">Where it runs.</param>
+    /// <param name="level">The lowest that is shown.</param>
+    public void Watch(ExtendedActorSystem system, string node, LogLevel level = LogLevel.InfoLevel)
+    {
+        EventTap.On(system, Hear, typeof(LogEvent), typeof(AllDeadLetters));
+
+        void Hear(object message)
+        {
+            if (message is LogEvent line && line.LogLevel() >= level && IsShown(line, system.Settings.HasCluster))
+            {
+                Add(node, line);
+            }
+            else if (message is AllDeadLetters letter and not SuppressedDeadLetter && IsOwn(letter.Message))
+            {
+                var fate = letter is UnhandledMessage ? "was not handled by" : "was not delivered to";
+                Add(node, "warn", $"{letter.Message.GetType().Name} {fate} {letter.Recipient?.Path.ToStringWithoutAddress()}.");
+            }
+        }
+    }
 
     public override void Write(char value)
     {
+        if (EventLoop.Current.Process is not NodeProcess { IsDead: false, Name: var node })
+        {
+            return;
+        }
+
+        if (!_printing.TryGetValue(node, out var line))
+        {
+            line = _printing[node] = new StringBuilder();
+        }
+
         if (value == '\n')
         {
-            Add((EventLoop.Current.Process as NodeProcess)?.Name ?? "", "info", $"{_printed}");
-            _printed.Clear();
+            Add(node, "info", $"{line}".TrimEnd('\r'));
+            line.Clear();
         }
-        else if (_printed.Length <= MaxLength)
+        else if (line.Length <= MaxLength)
         {
-            _printed.Append(value);
+            line.Append(value);
+        }
+    }
+
+    /// <summary>Shows a line that has no end yet, such as a prompt.</summary>
+    public void Flush(string node)
+    {
+        if (_printing.Remove(node, out var line) && line.Length > 0)
+        {
+            Add(node, "info", $"{line}");
         }
     }
 
     public void Add(string node, string level, string text)
     {
+        _newest = null;
         _lines.Enqueue(new AkkaLogLine(Reported.Now, node, level, SafeText.Shorten(text, MaxLength)));
-        if (_lines.Count > MaxLines)
+        if (_lines.Count > MaxKept)
         {
             _lines.Dequeue();
         }
     }
 
-    private void Hear(string node, object message)
+    private void Add(string node, LogEvent line)
     {
-        if (message is LogEvent line && IsShown(line))
+        var text = NodeHistory.TextOf(line);
+        if (line.Cause?.GetBaseException() is { } cause)
         {
-            var text = NodeHistory.TextOf(line);
-            if (line.Cause?.GetBaseException() is { } cause)
-            {
-                text += text == cause.Message ? $" ({cause.GetType().Name})" : $" ({cause.GetType().Name}: {cause.Message})";
-            }
+            text += text == cause.Message ? $" ({cause.GetType().Name})" : $" ({cause.GetType().Name}: {cause.Message})";
+        }
 
-            var actor = line.LogSource.Split('#')[0].Split('/')[^1].TrimEnd(']');
-            Add(node, line switch { Error => "error", Warning => "warn", _ => "info" }, $"[{actor}] {text}");
-        }
-        else if (message is AllDeadLetters letter && letter.Message?.GetType().Assembly == own)
-        {
-            var fate = letter is UnhandledMessage ? "was not handled by" : "was not delivered to";
-            Add(node, "warn", $"{letter.Message.GetType().Name} {fate} {letter.Recipient?.Path.ToStringWithoutAddress()}.");
-        }
+        var actor = line.LogSource.Split('#')[0].Split(" (akka")[0].Split('/')[^1].TrimEnd(']');
+        Add(node, line switch { Error => "error", Warning => "warn", _ => "info" }, $"[{actor}] {text}");
     }
 
-    private bool IsShown(LogEvent line) => line.Cause?.GetBaseException() switch
+    private bool IsOwn(object? message) => message is string or int or long || _own.Contains(message?.GetType().Assembly);
+
+    private bool IsShown(LogEvent line, bool hasCluster) => line.Cause?.GetBaseException() switch
     {
         CodeHalted => false,
         Newtonsoft.Json.JsonException or System.Runtime.Serialization.SerializationException => true,
+        null when line is Info && $"{line.Message}".Contains("dead letters encountered", StringComparison.Ordinal) => false, // told above
+        _ when !hasCluster => true,
         _ when typeof(SupervisorStrategy).IsAssignableFrom(line.LogClass) =>
             line.LogSource.Contains("/user/", StringComparison.Ordinal) || line.LogSource.Contains("/sharding/", StringComparison.Ordinal),
         _ when typeof(ActorSystem).IsAssignableFrom(line.LogClass) || line.LogClass == typeof(DummyClassForStringSources) =>
             CodeGuard.HasRunInStep,
-        _ => line.LogClass?.Assembly == own,
+        _ => _own.Contains(line.LogClass?.Assembly),
     };
 }

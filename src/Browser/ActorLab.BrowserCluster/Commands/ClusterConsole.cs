@@ -13,21 +13,22 @@ internal sealed class ClusterConsole
     private readonly Set<NodeId> _ids;
     private readonly Func<LiveCluster> _reach;
     private readonly int _moment;
+    private readonly bool _hasCluster;
 
     /// <param name="now">What was seen.</param>
     /// <param name="reach">Brings the nodes to that moment, which can take a while.</param>
-    /// <param name="hasBank">False if the nodes run only the replicator.</param>
-    public ClusterConsole(ClusterMoment now, Func<LiveCluster> reach, bool hasBank)
+    /// <param name="ofApplication">The palettes that the application adds.</param>
+    public ClusterConsole(ClusterMoment now, Func<LiveCluster> reach, IEnumerable<Palette> ofApplication)
     {
         _ids = [.. now.Akka.Nodes.Select(node => new NodeId(node.Name))];
         _reach = reach;
         _moment = now.Number;
+        _hasCluster = !now.Akka.Nodes.All(node => node.IsStandalone);
         var verdict = FaultSyntax.Verdict with { Parameters = [FaultSyntax.Verdict.Parameters[0].Optional()], Example = "live verdict" };
         var tail = LogSyntax.Tail with { Parameters = [LogSyntax.Grep, LogSyntax.OfNodes, LogSyntax.Lines.Or(40)] };
         var inspector = new InspectorPalettes(new InProcessCluster(() => now.Akka, node => reach()[node].View));
         var nodes = new NodeFaultCommands(reach);
         var network = new NetworkFaultCommands(reach, rule => reach().Admit(rule), () => reach().LastRule + 1);
-        var requests = hasBank ? new BankPalette(new BrowserBank(reach)).Palette : NodeReplica.PaletteOver(reach);
         Palettes = new PaletteSet(
         [
             InspectorPalettes.With(inspector.Cluster,
@@ -58,7 +59,7 @@ internal sealed class ClusterConsole
             new Palette("journal", JournalFaultCommands.Summary, new JournalFaultCommands(reach).All),
             new Palette("log", LogSyntax.Summary, [tail.Doing(c => ShowLog(c, now)), LogSyntax.Peek.Doing(c => ShowLog(c, now))]),
             new Palette("live", "The verdict.", [verdict.Doing(c => VerdictTable.Show(c, now.Verdicts, ClusterMoment.NameOf))]),
-            requests,
+            .. ofApplication,
         ]);
     }
 
@@ -119,6 +120,11 @@ internal sealed class ClusterConsole
     private (Command Command, CommandContext Given) Parse(string line)
     {
         var (palette, name, given) = Commands.Parse(line, Palettes, _ids, WhyAbsent);
+        if (!_hasCluster && palette is "cluster" or "cluster-sharding")
+        {
+            throw new CommandFailed("This program has no cluster.");
+        }
+
         return (Palettes.Find(palette, name).Command, given);
     }
 

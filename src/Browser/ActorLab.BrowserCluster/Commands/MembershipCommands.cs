@@ -9,8 +9,7 @@ internal static class MembershipCommands
 {
     public static void Add(LiveCluster cluster, CommandContext c)
     {
-        var name = NodeAddresses.Ports.Keys.ElementAtOrDefault(cluster.Nodes.Count)
-            ?? throw new CommandFailed($"A page runs at most {NodeAddresses.MaxNodes} nodes.");
+        var name = cluster.NextName ?? throw new CommandFailed($"A page runs at most {NodeAddresses.MaxNodes} nodes.");
         cluster.Start(name);
         c.Line(Cell.Strong(name), " is starting");
     }
@@ -24,7 +23,7 @@ internal static class MembershipCommands
             throw new CommandFailed($"{name} is not a member of a cluster.");
         }
 
-        node.Membership!.Leave(NodeAddresses.Of(name));
+        MembershipOf(node).Leave(cluster.Network.AddressOf(name));
         c.Line(Cell.Strong(name), " is leaving");
     }
 
@@ -38,14 +37,14 @@ internal static class MembershipCommands
 
     private static void Down(RunningNode asked, string member, CommandContext c)
     {
-        asked.Membership!.Down(NodeAddresses.Of(member));
+        MembershipOf(asked).Down(asked.Process.Network.AddressOf(member));
         c.Line($"{asked.Name} marks ", Cell.Strong(member), " as down");
     }
 
     public static void DownLost(LiveCluster cluster, CommandContext c)
     {
         var asked = cluster.Asked(c.NodeOrNull("node") ?? BestConnectedFirst(cluster).FirstOrDefault()?.Name);
-        var lost = asked.Membership!.State.Unreachable.Select(member => NodeAddresses.NameOf(member.Address)).Order().ToList();
+        var lost = MembershipOf(asked).State.Unreachable.Select(member => cluster.Network.NameOf(member.Address)).Order().ToList();
         lost.ForEach(member => Down(asked, member, c));
         if (lost.Count == 0)
         {
@@ -63,13 +62,17 @@ internal static class MembershipCommands
                 $"{joiner.Name} is in a cluster already, and a process joins only once: node restart {joiner.Name} starts another.");
         }
 
-        joiner.Membership!.Join(NodeAddresses.Of(member));
+        MembershipOf(joiner).Join(cluster.Network.AddressOf(member));
         c.Line(Cell.Strong(joiner.Name), $" asks {member} to let it in");
     }
 
-    private static bool Knows(RunningNode node, string name) => node.Membership!.State.Members.Any(member => member.Address.Host == name);
+    private static Akka.Cluster.Cluster MembershipOf(RunningNode node) =>
+        node.Membership ?? throw new CommandFailed($"The actor system of {node.Name} has no cluster.");
+
+    private static bool Knows(RunningNode node, string name) =>
+        MembershipOf(node).State.Members.Any(member => node.Process.Network.NameOf(member.Address) == name);
 
     private static IEnumerable<RunningNode> BestConnectedFirst(LiveCluster cluster) => cluster.Nodes
-        .Where(node => node.Life == NodeState.Running)
+        .Where(node => node is { Life: NodeState.Running, Membership: not null })
         .OrderByDescending(node => node.Membership!.State.Members.Count - node.Membership.State.Unreachable.Count);
 }

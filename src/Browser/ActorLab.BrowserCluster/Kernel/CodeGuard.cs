@@ -7,7 +7,7 @@ namespace ActorLab.BrowserCluster;
 public static class CodeGuard
 {
     private const int MaxRoundsInStep = 5_000_000;
-    private const int MaxStepsAtOneTime = 5_000;
+    private const int MaxStepsAtOneTime = 20_000;
     private const int MaxBlockedSeconds = 20;
 
     /// <summary>The interpreter's stack has a megabyte.</summary>
@@ -99,6 +99,9 @@ public static class CodeGuard
             Halt(place, "blocks until another thread signals, and a browser has none: wait for a message, or await a task");
         }
     }
+
+    /// <param name="reason">What the last line of the reader's code does, as the rest of a sentence.</param>
+    internal static void Refuse(string reason) => Halt(_place, reason);
 
     private static void Halt((string File, int Line) place, string reason)
     {

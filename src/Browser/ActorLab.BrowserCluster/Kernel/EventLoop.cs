@@ -40,7 +40,15 @@ internal sealed class EventLoop
     public LoopProcess Driver { get; } = new();
 
     /// <summary>The process whose step is running.</summary>
-    public LoopProcess Process { get; private set; }
+    public LoopProcess Process
+    {
+        get;
+        set
+        {
+            field = value;
+            value.Entered?.Invoke();
+        }
+    }
 
     /// <summary>Whether the nodes run a reader's code, which <see cref="CodeGuard"/> watches.</summary>
     public bool HasOwnCode { get; init; }
@@ -128,7 +136,15 @@ internal sealed class EventLoop
         {
             while (isDone?.Invoke() != true && Next(deadline.Ticks) is { } work)
             {
-                Run(work);
+                try
+                {
+                    Run(work);
+                }
+                catch (Exception) when (work.Owner.IsDead)
+                {
+                    // A process that exits leaves its step by an exception.
+                }
+
                 if (HasOwnCode)
                 {
                     CodeGuard.BetweenSteps(Now, blocked);

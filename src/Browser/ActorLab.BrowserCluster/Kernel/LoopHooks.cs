@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Reflection;
 using System.Security.Cryptography;
 using ActorLab.Seeded;
 
@@ -19,14 +18,18 @@ internal static unsafe class LoopHooks
     private static EventLoop Loop => EventLoop.Current;
 
     /// <summary>From now on this runtime has only virtual time. A loop must exist.</summary>
-    public static void Install()
+    /// <param name="owners">The classes whose hooks this runtime was patched with.</param>
+    public static void Install(Type[] owners)
     {
         Thread.GetCurrentProcessorId(); // The first call spins until the stopwatch moves.
         var table = typeof(object).Assembly.GetType(HookSwitch.AddedClass)
             ?? throw new NotSupportedException("Akka runs on one thread only in the playground's copy of .NET.");
-        foreach (var hook in typeof(LoopHooks).GetMethods(BindingFlags.Public | BindingFlags.Static))
+        foreach (var hook in owners.SelectMany(owner => owner.GetMethods()).Where(method => method.IsStatic))
         {
-            table.GetField(HookAttribute.FieldOf(hook, 0))?.SetValue(null, hook.MethodHandle.GetFunctionPointer());
+            for (var target = 0; table.GetField(HookAttribute.FieldOf(hook, target)) is { } pointer; target++)
+            {
+                pointer.SetValue(null, hook.MethodHandle.GetFunctionPointer());
+            }
         }
 
         table.GetField(nameof(HookSwitch.IsOn))!.SetValue(null, true);

@@ -6,6 +6,9 @@ internal class LoopProcess
     /// <summary>The work that has become ready during a pause; null while it runs.</summary>
     public List<object>? Held { get; set; }
 
+    /// <summary>Called whenever the loop turns to this process.</summary>
+    public Action? Entered { get; set; }
+
     /// <summary>The work of a dead process is thrown away.</summary>
     public bool IsDead { get; set; }
 }

@@ -20,7 +20,8 @@ internal sealed class ClusterLessonHost : BrowserLessonHost
     public ClusterLessonHost(LessonPlan plan, Action<string> report)
         : base(report)
     {
-        _run = new ClusterRun(new ClusterSetup(Seed: 1, plan.Nodes, Accounts: 30, Rate: 0, Hocon: null) { Lesson = plan.Run[0] }, report);
+        var setup = new ClusterSetup(Seed: 1, plan.Nodes, Accounts: 30, Rate: 0, Hocon: null) { Lesson = plan.Run[0] };
+        _run = new ClusterRun(setup, new BranchApplication(), report);
         _camera = new ClusterCamera(Reel, _run, plan.Stage);
         if (_run.Setup.HasBank)
         {

@@ -30,7 +30,11 @@ internal sealed class AnswerCheck(int fromSecond)
         }
     }
 
-    public LiveVerdict Verdict(long now) => _broken ?? (_answered == 0
+    /// <summary>It takes the place of the check of lasting outages, because it demands more.</summary>
+    public LiveVerdict[] AddTo(IEnumerable<LiveVerdict> others, long now) =>
+        [.. others.Where(verdict => verdict.Name != Applications.LastingOutages.Name), Verdict(now)];
+
+    private LiveVerdict Verdict(long now) => _broken ?? (_answered == 0
         ? new(Name, _claim, RunVerdict.NotReached, 0, "No such request has ended yet.")
         : new(Name, _claim, RunVerdict.Holds, now, $"{Counted.Of(_answered, "request")} answered."));
 }

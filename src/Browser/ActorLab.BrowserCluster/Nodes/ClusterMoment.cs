@@ -15,16 +15,12 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     public ClusterMoment(ClusterMoment? before, string move, LiveCluster cluster)
         : base(before, move)
     {
-        var requests = cluster.Users.Requests;
+        var requests = cluster.Application.Users.Requests;
         Akka = cluster.Look();
         Faults = cluster.InForce;
         Recorded = cluster.Record.All;
-        Verdicts = cluster.Users.Verdicts(Time);
-        if (cluster.Customers.Answers is { } answers)
-        {
-            Verdicts = [.. Verdicts.Where(verdict => verdict.Name != LastingOutages.Name), answers.Verdict(Time)]; // it demands more
-        }
-
+        Verdicts = cluster.Application.Verdicts(Time);
+        HasClients = cluster.Application.HasClients;
         Periods = requests.Periods;
         Operations = requests.Last;
         Requests = new RequestTotals(requests.Answered, requests.Lost, requests.OutageSeconds, requests.Summary);
@@ -38,11 +34,7 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         Answered = [.. cluster.Waiting.Where(reply => !reply.IsWaiting)];
         cluster.Waiting.RemoveAll(reply => !reply.IsWaiting);
         Waiting = [.. cluster.Waiting];
-        if (cluster.Nodes.FirstOrDefault(node => node.Failure is not null) is { } failed)
-        {
-            var cause = cluster.Application.Own is null ? "these settings" : "this code and these settings";
-            Ending = $"{failed.Name} cannot start with {cause}: {SafeText.Shorten(failed.Failure!, 300).TrimEnd('.')}.";
-        }
+        Ending = cluster.Application.Ending;
     }
 
     public long Time => Akka.Now;
@@ -59,6 +51,9 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     public FaultBand[] Bands => [.. FaultRecord.Bands(Recorded, Time - FaultBand.WindowMicros)];
 
     public LiveVerdict[] Verdicts { get; }
+
+    /// <inheritdoc cref="IApplicationRun.HasClients"/>
+    public bool HasClients { get; }
 
     public PeriodFrame[] Periods { get; }
 

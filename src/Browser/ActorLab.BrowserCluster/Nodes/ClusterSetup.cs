@@ -21,9 +21,6 @@ internal sealed record ClusterSetup(long Seed, int Nodes, int Accounts, int Rate
     /// <summary>What a lesson runs: the bank, or only Akka's replicator. Null outside lessons, where nobody reads the values.</summary>
     public string? Lesson { get; init; }
 
-    /// <summary>The assembly of a reader's actors; null for the bank. A link has their source instead.</summary>
-    public byte[]? Code { get; init; }
-
     /// <summary>In a puzzle, the second from which every request must be answered.</summary>
     public int? AnswersFrom { get; init; }
 

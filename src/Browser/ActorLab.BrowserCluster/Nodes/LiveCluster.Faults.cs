@@ -19,8 +19,24 @@ internal sealed partial class LiveCluster : IFaultHost
     /// <summary>How many rules for links have been added.</summary>
     public int LastRule { get; private set; }
 
-    public Task<Injected> Inject(FaultRequest request, CancellationToken cancellationToken) =>
-        Task.FromResult(new Injected(Array.ConvertAll(request.Actions, Apply).FirstOrDefault()));
+    /// <summary>Whether the reader or a scenario has injected any fault.</summary>
+    public bool HasInjected { get; private set; }
+
+    public Task<Injected> Inject(FaultRequest request, CancellationToken cancellationToken)
+    {
+        HasInjected = true;
+        return Task.FromResult(new Injected(Array.ConvertAll(request.Actions, Apply).FirstOrDefault()));
+    }
+
+    /// <summary>Heals links and journals, and resumes the nodes. Those that are down stay down.</summary>
+    public void EndAllFaults()
+    {
+        List<FaultAction> repairs = [new FaultAction.Heal(), new FaultAction.SetLinks([])];
+        repairs.AddRange(InForce.OfJournals.OfType<FaultAction.Journal>().Select(fault => fault with { Delay = default, Fails = false }));
+        repairs.AddRange(InForce.OfJournals.OfType<FaultAction.CrashAtWrite>().Select(fault => new FaultAction.Disarm(fault.Node)));
+        repairs.AddRange(Ids.Select(node => new FaultAction.Resume(node)));
+        repairs.ForEach(repair => Apply(repair));
+    }
 
     public LinkRule Admit(LinkRule rule)
     {
@@ -45,6 +61,8 @@ internal sealed partial class LiveCluster : IFaultHost
         {
             case FaultAction.Restart when !node.Process.IsDead:
                 return $" is {node.Life.ToWord()} already";
+            case FaultAction.Restart or FaultAction.Reboot when node.Host is { } host:
+                return $" is an actor system in the process of {host.Name}, and starts only with that";
             case FaultAction.Restart or FaultAction.Reboot:
                 End(node, isOrderly: false);
                 Start(node.Name);
@@ -82,15 +100,19 @@ internal sealed partial class LiveCluster : IFaultHost
 
     private void ShutDown(RunningNode node)
     {
-        Loop.After(node.Membership is null ? TimeSpan.Zero : StopsWithin, Loop.Driver, () => End(node, isOrderly: true));
-        if (node.Membership is { System: var system })
+        Loop.After(node is { System: null, Stop: null } ? TimeSpan.Zero : StopsWithin, Loop.Driver, () => End(node, isOrderly: true));
+        if (node.Stop is { } stop)
+        {
+            Loop.As(node.Process, stop);
+        }
+        else if (node.System is { } system)
         {
             Loop.As(node.Process, () => CoordinatedShutdown.Get(system).Run(CoordinatedShutdown.ClrExitReason.Instance));
         }
     }
 
     /// <summary>Every process ends here, also one that has left, was downed, or was killed by its journal.</summary>
-    private void End(RunningNode node, bool isOrderly)
+    public void End(RunningNode node, bool isOrderly)
     {
         if (node.Process.IsDead)
         {
@@ -102,8 +124,12 @@ internal sealed partial class LiveCluster : IFaultHost
         node.Process.IsDead = true;
         InForce = InForce.WithoutCrashAtWrite(id);
         node.Process.Transport?.Close();
-        _judges.Ended(node.Name, Reported.Now);
+        Judges.Ended(node.Name, Reported.Now);
         Note(isOrderly ? new FaultAction.Stop(id) : new FaultAction.Crash(id));
+        foreach (var guest in Nodes.Where(other => other.Host == node))
+        {
+            End(guest, isOrderly);
+        }
     }
 
     private void Distribute()

@@ -6,56 +6,49 @@ using ActorLab.Lab;
 
 namespace ActorLab.BrowserCluster;
 
-/// <summary>The nodes of one run, with their faults, customers and judges. It only goes forward, and a new one ends it.</summary>
+/// <summary>The nodes of one run, with their faults and judges. It only goes forward, and a new one ends it.</summary>
 internal sealed partial class LiveCluster
 {
     private static readonly TimeSpan StartsWithin = TimeSpan.FromMilliseconds(400);
 
-    private readonly Dictionary<Akka.Actor.Address, LoopTransport> _listeners = [];
-    private readonly SharedDatabase _database = new();
     private readonly OrderedDictionary<string, RunningNode> _nodes = [];
-    private readonly NodeJudges _judges = new();
-    private readonly NodeSettings _settings;
-    private readonly string[] _firstNodes;
-    private readonly ClusterSetup _setup;
-    private readonly OwnActors? _own;
 
     /// <summary>Taken since the last look. A node's last one has the news of its end.</summary>
     private readonly List<NodeSnapshot> _snapshots = [];
 
-    public LiveCluster(ClusterSetup setup, NodeSettings settings)
+    /// <param name="setup">What the run starts from.</param>
+    /// <param name="settings">The reader's own.</param>
+    /// <param name="hasOwnCode">Whether <see cref="CodeGuard"/> watches the nodes.</param>
+    /// <param name="begin">Makes what the nodes run.</param>
+    public LiveCluster(ClusterSetup setup, NodeSettings settings, bool hasOwnCode, Func<LiveCluster, IApplicationRun> begin)
     {
-        Application = new Application(setup.Code);
-        if (Application.Own is { } own)
-        {
-            _own = new OwnActors(own);
-            System.Console.SetOut(_own.Log);
-        }
-
-        Loop = new EventLoop(setup.Seed) { HasOwnCode = setup.Code is not null };
+        Setup = setup;
+        Settings = settings;
+        Loop = new EventLoop(setup.Seed) { HasOwnCode = hasOwnCode };
         SharedStatics.Reset(setup.Seed);
         AgentEvent.Sink = (kind, subject, text) =>
-            _judges.Hear(NodeProcess.Current.Name, new AgentEvent(Reported.Now, kind, subject, text));
+            Judges.Hear(NodeProcess.Current.Name, new AgentEvent(Reported.Now, kind, subject, text));
         CurrentProcess.Killer = () => End(this[NodeProcess.Current.Name], isOrderly: false);
-        Users = new AppWatch(_judges, startsEmpty: true);
-        Customers = new Customers(Loop, setup, Users, Application);
-        _settings = settings;
-        _setup = setup;
-        Tuning = setup.HasBank ? BankTuning.None : NodeReplica.Tuning;
-        _firstNodes = [.. NodeAddresses.Ports.Keys.Take(setup.Nodes)];
-        Array.ForEach(_firstNodes, Start);
+        Application = begin(this);
+        foreach (var name in NodeAddresses.Ports.Keys.Take(Application.FirstNodes))
+        {
+            Start(name);
+        }
     }
 
-    public Application Application { get; }
+    public ClusterSetup Setup { get; }
+
+    public NodeSettings Settings { get; }
+
+    public IApplicationRun Application { get; }
 
     public EventLoop Loop { get; }
 
-    public AppWatch Users { get; }
+    public LoopNetwork Network { get; } = new();
 
-    public Customers Customers { get; }
+    public SharedDatabase Database { get; } = new();
 
-    /// <summary>For the nodes that start from now on.</summary>
-    public BankTuning Tuning { get; set; }
+    public NodeJudges Judges { get; } = new();
 
     /// <summary>The commands that have not ended yet.</summary>
     public List<Playground.Reply> Waiting { get; } = [];
@@ -67,10 +60,13 @@ internal sealed partial class LiveCluster
 
     public Set<NodeId> Ids => [.. _nodes.Keys.Select(name => new NodeId(name))];
 
+    /// <summary>Null if the page has no room for another node.</summary>
+    public string? NextName => NodeAddresses.Ports.Keys.ElementAtOrDefault(Nodes.Count);
+
     public RunningNode this[string name] => _nodes[name];
 
     /// <summary>The name of the node with an Akka address; null if there is none.</summary>
-    public string? NodeAt(string address) => _nodes.Keys.FirstOrDefault(name => $"{NodeAddresses.Of(name)}" == address.TrimEnd('/'));
+    public string? NodeAt(string address) => _nodes.Keys.FirstOrDefault(name => $"{Network.AddressOf(name)}" == address.TrimEnd('/'));
 
     /// <summary>The named node, or else the first that runs.</summary>
     /// <exception cref="CommandFailed">It cannot answer.</exception>
@@ -80,64 +76,62 @@ internal sealed partial class LiveCluster
 
     public void Start(string name)
     {
-        var node = new RunningNode(Loop, new NodeProcess(name, _listeners, _database), Application, _own?.Log);
-        _nodes[name] = node;
-        Distribute();
+        var node = Add(name, host: null);
+        var run = Application.Prepare(node);
         Loop.After(Loop.DrawUpTo(StartsWithin), node.Process, () =>
-            node.Run(_settings.For(name, _firstNodes, Tuning), _judges, _setup)
-                .ContinueWith(_ => End(node, isOrderly: true), TaskScheduler.Default));
+            run().ContinueWith(_ => End(node, isOrderly: true), TaskScheduler.Default));
     }
 
-    public void EraseJournal()
-    {
-        _database.Erase();
-        Users.ForgetWrites();
-    }
+    /// <summary>Makes a node for a further actor system of a program. It takes its place from an earlier life, if it had one.</summary>
+    /// <exception cref="NotSupportedException">There is no room.</exception>
+    public RunningNode AddGuest(RunningNode host) => Add(
+        Nodes.FirstOrDefault(node => node.Host?.Name == host.Name && node.Process.IsDead)?.Name ?? NextName
+            ?? throw new NotSupportedException($"A page runs at most {NodeAddresses.MaxNodes} actor systems with remoting."),
+        host);
 
-    /// <summary>Reads the nodes, and tells the judges and the customers. A replay must look at the same times.</summary>
+    /// <summary>Reads the nodes, and tells the judges and the application. A replay must look at the same times.</summary>
     public AkkaFrame Look()
     {
         var living = Nodes.Where(node => !node.Process.IsDead).ToList();
         living.FindAll(node => node.Life == NodeState.Running).ForEach(TakeSnapshot);
-        var frame = Inspector.Next(Reported.Now, [.. Nodes.Select(node => new NodeFrame(node.Name, node.Life))], _snapshots, InForce);
+        var frame = Inspect([.. Nodes.Where(node => !node.IsStandalone).Select(node => new NodeFrame(node.Name, node.Life))]);
         _snapshots.Clear();
 
         var hasFaults = !InForce.Links.IsEmpty || !InForce.OfJournals.IsEmpty || living.Exists(node => node.IsDisturbed)
             || InForce.Cuts.Any(cut => !this[cut.From.Name].Process.IsDead && !this[cut.To.Name].Process.IsDead);
-        _judges.IsDisturbed |= hasFaults || living.Count < Nodes.Count;
-        Users.Look(
+        Judges.IsDisturbed |= hasFaults || living.Count < Nodes.Count;
+        Application.Users.Look(
             frame.Now, [.. frame.Nodes.Where(node => node.Life != NodeState.Down).Select(ViewOf)], hasFaults, living.Count < Nodes.Count);
-        Customers.Serving = living.FindAll(Serves);
-        return frame with
+        frame = frame with
         {
+            Nodes = [.. Nodes.Select(node => Array.Find(frame.Nodes, member => member.Name == node.Name) ?? StandaloneOf(node))],
             Starved = [.. living.Where(node => node.IsStarved).Select(node => node.Name)],
-            Values = ValuesOn(living),
-            OwnLog = _own?.Log.Lines,
         };
+        return Application.Look(frame, living);
     }
-
-    private static bool Serves(RunningNode node) => node is
-    {
-        Life: NodeState.Running, Branch: not null,
-        Membership.SelfMember.Status: Akka.Cluster.MemberStatus.Up or Akka.Cluster.MemberStatus.WeaklyUp,
-    };
 
     private static SeenCluster ViewOf(AkkaNode node) => new(
         node.Name, node.View?.Gossip.Members.Select(member => new SeenMember(member.Node, member.Status, member.IsReachable)).ToList());
 
-    private HeldValue[]? ValuesOn(List<RunningNode> living)
-    {
-        if (_own is not null)
-        {
-            return [.. living.SelectMany(node => node.Membership is { System: var system } ? _own.On(node.Name, system) : [])];
-        }
+    private static AkkaNode StandaloneOf(RunningNode node) =>
+        new(node.Name, node.Life, node.Life == NodeState.Paused, View: null) { IsStandalone = true };
 
-        return _setup.Lesson is null ? null : HeldValues.Of(living, _database);
+    /// <summary>Without a cluster there is nothing to inspect, and the application explains the run.</summary>
+    private AkkaFrame Inspect(NodeFrame[] members) => members.Length == 0
+        ? new AkkaFrame(Reported.Now, [], [], [], [], [], [])
+        : Inspector.Next(Reported.Now, members, _snapshots, InForce);
+
+    private RunningNode Add(string name, RunningNode? host)
+    {
+        var node = new RunningNode(Loop, new NodeProcess(name, Network, Database)) { Host = host };
+        _nodes[name] = node;
+        Distribute();
+        return node;
     }
 
     private void TakeSnapshot(RunningNode node)
     {
-        if (node.View is { } view)
+        if (node is { View: { } view, Membership: not null })
         {
             _snapshots.Add(view.Snapshot(Inspector.CursorOf(node.Name)));
         }

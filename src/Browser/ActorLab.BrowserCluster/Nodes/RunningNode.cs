@@ -1,15 +1,13 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
-using ActorLab.Bank;
 using ActorLab.Core;
 using ActorLab.Lab;
 using Akka.Actor;
-using Akka.Configuration;
 
 namespace ActorLab.BrowserCluster;
 
-/// <summary>A node of the bank, from the start of its process to its end.</summary>
-internal sealed class RunningNode(EventLoop loop, NodeProcess process, Application application, OwnLog? log)
+/// <summary>A node, from the start of its process to its end.</summary>
+internal sealed class RunningNode(EventLoop loop, NodeProcess process)
 {
     /// <summary>Ends the slices of the present starvation when it is replaced; null if the node is not starved.</summary>
     private object? _starvation;
@@ -18,20 +16,27 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process, Applicati
 
     public string Name => process.Name;
 
-    /// <summary>Null until its actor system exists.</summary>
+    /// <summary>Null until its program has created it.</summary>
+    public ExtendedActorSystem? System { get; private set; }
+
+    /// <inheritdoc cref="System"/>
     public AkkaView? View { get; private set; }
 
-    /// <inheritdoc cref="View"/>
+    /// <summary>Null unless its actor system has a cluster.</summary>
     public Akka.Cluster.Cluster? Membership { get; private set; }
 
-    /// <summary>Null until its actors have started.</summary>
-    public object? Branch { get; private set; }
+    /// <summary>Whether it is not meant to be a member of a cluster, as far as that is known.</summary>
+    public bool IsStandalone { get; set; }
 
-    /// <summary>Null outside lessons, and until its actors have started.</summary>
-    public NodeReplica? Replica { get; private set; }
+    /// <summary>For a further actor system of a program, the node whose process it lives in; otherwise null.</summary>
+    public RunningNode? Host { get; init; }
 
-    /// <summary>Why it could not start; null if it could.</summary>
-    public string? Failure { get; private set; }
+    /// <summary>What its program does when it is asked to stop; null for Akka's coordinated shutdown.</summary>
+    public Action? Stop { get; set; }
+
+    /// <summary>Whether a load balancer would send it requests.</summary>
+    public bool IsUp => Life == NodeState.Running
+        && (IsStandalone || Membership?.SelfMember.Status is Akka.Cluster.MemberStatus.Up or Akka.Cluster.MemberStatus.WeaklyUp);
 
     public bool IsStarved => _starvation is not null && !process.IsDead;
 
@@ -41,37 +46,25 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process, Applicati
     {
         { IsDead: true } => NodeState.Down,
         { Held: not null } when _starvation is null => NodeState.Paused,
-        _ => View is null ? NodeState.Starting : NodeState.Running,
+        _ => View is null && !IsStandalone ? NodeState.Starting : NodeState.Running,
     };
 
-    /// <summary>The node's program. Its process must call this, and end when the task does.</summary>
-    public async Task Run(Config config, NodeJudges judges, ClusterSetup setup)
+    /// <summary>Lets the inspector and the judges watch an actor system that has just started. Its process must call this.</summary>
+    /// <param name="system">It takes the place of any earlier one.</param>
+    /// <param name="judges">They hear its events through <see cref="AgentEvent.Sink"/>.</param>
+    /// <param name="nodes">How many nodes the cluster is meant to have.</param>
+    public void Attach(ExtendedActorSystem system, NodeJudges judges, int nodes)
     {
-        try
+        System = system;
+        IsStandalone = !system.Settings.HasCluster;
+        Membership = IsStandalone ? null : Akka.Cluster.Cluster.Get(system);
+        View = new AkkaView(system, process.Network.NameOf, IsStandalone ? HistorySource.None : HistorySource.EventStream);
+        if (Membership is { } cluster)
         {
-            var system = (ExtendedActorSystem)ActorSystem.Create(BankSettings.SystemName, config);
-            Membership = Akka.Cluster.Cluster.Get(system);
-            View = new AkkaView(system, NodeAddresses.NameOf);
-            EventTap.On(system, message => JudgedEvents.Tell(message, NodeAddresses.NameOf), JudgedEvents.Channels);
+            EventTap.On(system, message => JudgedEvents.Tell(message, process.Network.NameOf), JudgedEvents.Channels);
             JudgedEvents.TellOfShutdown(system);
-            log?.Watch(system, Name);
-            Tick();
-            judges.Hear(Name, JudgedEvents.SettingsOf(Membership, setup.Nodes));
-            if (setup.HasBank)
-            {
-                Branch = await application.Open(system).ConfigureAwait(false);
-            }
-
-            if (setup.Lesson is not null)
-            {
-                Replica = new NodeReplica(loop, process, system, setup.HasBank);
-            }
-
-            await system.WhenTerminated.ConfigureAwait(false);
-        }
-        catch (Exception error) when (error is not OutOfMemoryException)
-        {
-            Failure = error.GetBaseException().Message;
+            Tick(cluster);
+            judges.Hear(Name, JudgedEvents.SettingsOf(cluster, nodes));
         }
     }
 
@@ -111,9 +104,12 @@ internal sealed class RunningNode(EventLoop loop, NodeProcess process, Applicati
     }
 
     /// <summary>The judges take a gap between two ticks for a pause.</summary>
-    private void Tick()
+    private void Tick(Akka.Cluster.Cluster cluster)
     {
-        AgentEvent.Tell(AgentEventKind.Tick, $"{Membership!.SelfUniqueAddress.Uid}");
-        loop.After(AgentEvent.TickEvery, process, Tick);
+        if (cluster == Membership)
+        {
+            AgentEvent.Tell(AgentEventKind.Tick, $"{cluster.SelfUniqueAddress.Uid}");
+            loop.After(AgentEvent.TickEvery, process, () => Tick(cluster));
+        }
     }
 }

@@ -9,18 +9,20 @@ internal sealed class LoopDispatchers : MessageDispatcherConfigurator
     private readonly LoopDispatcher _dispatcher;
 
     public LoopDispatchers(Config config, IDispatcherPrerequisites prerequisites)
-        : base(config, prerequisites) => _dispatcher = new LoopDispatcher(this, config);
+        : base(config, prerequisites) =>
+        _dispatcher = new LoopDispatcher(this, config, ((LoopScheduler)prerequisites.Scheduler).Process);
 
     public override MessageDispatcher Dispatcher() => _dispatcher;
 
     private sealed class LoopDispatcher : MessageDispatcher
     {
         private readonly EventLoop _loop = EventLoop.Current;
-        private readonly LoopProcess _process = EventLoop.Current.Process;
+        private readonly LoopProcess _process;
 
-        public LoopDispatcher(MessageDispatcherConfigurator configurator, Config config)
+        public LoopDispatcher(MessageDispatcherConfigurator configurator, Config config, LoopProcess process)
             : base(configurator)
         {
+            _process = process;
             Id = config.GetString("id");
             Throughput = config.GetInt("throughput");
             ShutdownTimeout = config.GetTimeSpan("shutdown-timeout");

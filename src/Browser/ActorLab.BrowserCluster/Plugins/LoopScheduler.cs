@@ -10,10 +10,12 @@ namespace ActorLab.BrowserCluster;
 internal sealed class LoopScheduler(Config config, ILoggingAdapter log) : SchedulerBase(config, log), IDisposable
 {
     private readonly EventLoop _loop = EventLoop.Current;
-    private readonly LoopProcess _process = EventLoop.Current.Process;
     private readonly TimeSpan _startedAt = EventLoop.Current.Now;
     private readonly long _tick = Math.Max(config.GetTimeSpan("akka.scheduler.tick-duration").Ticks, TimeSpan.TicksPerMillisecond);
     private bool _isStopped;
+
+    /// <summary>The one that runs its actor system.</summary>
+    public LoopProcess Process { get; } = EventLoop.Current.Process;
 
     public override TimeSpan MonotonicClock => _loop.Now;
 
@@ -47,7 +49,7 @@ internal sealed class LoopScheduler(Config config, ILoggingAdapter log) : Schedu
     private void Arm(TimeSpan delay, Scheduled scheduled)
     {
         var pastTick = (_loop.Now - _startedAt + delay).Ticks % _tick;
-        _loop.After(delay + new TimeSpan(_tick - pastTick), _process, scheduled);
+        _loop.After(delay + new TimeSpan(_tick - pastTick), Process, scheduled);
     }
 
     private sealed class Scheduled(LoopScheduler scheduler, Action action, TimeSpan interval, ICancelable? cancelable) : Alarm

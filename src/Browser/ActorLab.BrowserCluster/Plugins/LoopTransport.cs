@@ -31,22 +31,29 @@ internal sealed class LoopTransport : Transport
         Config = config;
         SchemeIdentifier = "tcp";
         MaximumPayloadBytes = system.Settings.Config.GetByteSize("akka.remote.dot-netty.tcp.maximum-frame-size") ?? 0;
-        _address = NodeAddresses.Of(_process.Name).WithProtocol(SchemeIdentifier);
+        _address = new Address(SchemeIdentifier, system.Name, _process.Endpoint.Host, _process.Endpoint.Port);
         _process.Transport = this;
     }
+
+    private int Port => _address.Port!.Value;
 
     public override bool IsResponsibleFor(Address remote) => true;
 
     public override Task<(Address, TaskCompletionSource<IAssociationEventListener>)> Listen()
     {
-        _process.Listeners[_address] = this;
+        if (!_process.Network.Listeners.TryAdd(Port, this))
+        {
+            throw new InvalidOperationException($"Another actor system listens at port {Port} already.");
+        }
+
+        _process.Network.Register(_process.Name, _address);
         return Task.FromResult((_address, _listener));
     }
 
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {
         await Task.Delay(1).ConfigureAwait(false);
-        if (!_process.Listeners.TryGetValue(remoteAddress, out var server))
+        if (!_process.Network.Listeners.TryGetValue(remoteAddress.Port ?? 0, out var server))
         {
             throw new InvalidAssociationException($"Connection refused {remoteAddress}");
         }
@@ -68,7 +75,11 @@ internal sealed class LoopTransport : Transport
     /// <summary>An operating system also does this for a process that is killed.</summary>
     public void Close()
     {
-        _process.Listeners.Remove(_address);
+        if (_process.Network.Listeners.GetValueOrDefault(Port) == this)
+        {
+            _process.Network.Listeners.Remove(Port);
+        }
+
         foreach (var connection in _connections.ToList())
         {
             connection.Close();

@@ -1,4 +1,3 @@
-using ActorLab.Bank;
 using Akka.Actor;
 
 namespace ActorLab.BrowserCluster;
@@ -11,7 +10,7 @@ internal static class NodeAddresses
     public static Dictionary<string, int> Ports { get; } =
         Enumerable.Range(1, MaxNodes).ToDictionary(number => $"n{number}", number => 2550 + number);
 
-    public static Address Of(string node) => new("akka.tcp", BankSettings.SystemName, node, Ports[node]);
+    public static Address Of(string node, string system) => new("akka.tcp", system, node, Ports[node]);
 
     public static string NameOf(Address address) => address.Host ?? $"{address}";
 

@@ -3,19 +3,20 @@ using ActorLab.Agent;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>One life of a node, as the plugins see it. Akka creates those by their type names, so they look it up.</summary>
-internal sealed class NodeProcess(string name, Dictionary<Akka.Actor.Address, LoopTransport> listeners, SharedDatabase database)
-    : LoopProcess
+internal sealed class NodeProcess(string name, LoopNetwork network, SharedDatabase database) : LoopProcess
 {
     public static NodeProcess Current => (NodeProcess)EventLoop.Current.Process;
 
     public string Name => name;
 
-    /// <summary>The newest transport at each address of the cluster.</summary>
-    public Dictionary<Akka.Actor.Address, LoopTransport> Listeners => listeners;
+    /// <summary>Where its remoting listens. A program may choose that itself.</summary>
+    public (string Host, int Port) Endpoint { get; set; } = (name, NodeAddresses.Ports[name]);
+
+    public LoopNetwork Network => network;
 
     public SharedDatabase Database => database;
 
-    public PeerLinks Links { get; } = new(name, NodeAddresses.Ports, NodeAddresses.IsOfNode);
+    public PeerLinks Links { get; } = new(name, NodeAddresses.Ports, network.IsOfNode) { LabPortOf = network.LabPortOf };
 
     public JournalFaults Journal { get; } = new() { Latency = () => SharedDatabase.Latency };
 

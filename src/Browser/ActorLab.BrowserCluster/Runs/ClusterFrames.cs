@@ -7,12 +7,10 @@ namespace ActorLab.BrowserCluster;
 /// <summary>Makes the frames of a run: what a lab of an application would send, and also its branches.</summary>
 internal static class ClusterFrames
 {
-    private const string Summary = "A small bank: its accounts are sharded, and its tickets a singleton.";
-
     public static AboutFrame About(ClusterRun run) => new(
-        run.Setup.HasBank ? Summary : "Akka's replicator on each node. The commands of crdt change its values.",
+        run.Application.SummaryOf(run.Setup),
         $"Akka.NET {typeof(Akka.Actor.ActorSystem).Assembly.GetName().Version!.ToString(3)}", HasRoles: false, Decides: false,
-        GivesUp: null, Variants: [], Faults: null, ClusterSetup.Parameters, Descriptions.Of(run.Commands.Palettes));
+        GivesUp: null, Variants: [], Faults: null, run.Application.Parameters, Descriptions.Of(run.Commands.Palettes));
 
     public static Frame Of(ClusterRun run) => Of(run, run.Now) with { Events = run.Branch[^1].Marks, Play = PlayOf(run) };
 
@@ -26,10 +24,10 @@ internal static class ClusterFrames
     private static Frame Of(ClusterRun run, ClusterMoment now)
     {
         var scenario = new ScenarioFrame(
-            ClusterSetup.Name, new Dictionary<string, int>(), Summary, "", HasLeaders: false, [],
+            ClusterSetup.Name, new Dictionary<string, int>(), run.Application.SummaryOf(run.Setup), "", HasLeaders: false, [],
             Array.ConvertAll(now.Verdicts, verdict => verdict.ToFrame()))
         {
-            Load = run.Setup is { Code: not null, Rate: 0 } ? null : new LoadStatus(run.Setup.Rate, now.Requests.Summary),
+            Load = now.HasClients ? new LoadStatus(run.Setup.Rate, now.Requests.Summary) : null,
             Periods = now.Periods,
             Operations = now.Operations,
         };

@@ -24,17 +24,20 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
     private int _kept;
 
     /// <exception cref="BadInput">The settings have a mistake.</exception>
-    public ClusterRun(ClusterSetup setup, Action<string> report)
+    public ClusterRun(ClusterSetup setup, IPageApplication application, Action<string> report)
     {
         Setup = setup;
-        Settings = new NodeSettings(setup.Hocon, hasOwnCode: setup.Code is not null);
+        Application = application;
+        Settings = application.SettingsOf(setup.Hocon);
         _report = report;
-        _cluster = new LiveCluster(setup, Settings);
+        _cluster = StartNodes();
         _reached = new ClusterMoment(null, TimePasses, _cluster);
         Begin(_reached);
     }
 
     public ClusterSetup Setup { get; }
+
+    public IPageApplication Application { get; }
 
     public Cached<JsonObject> SetupJson => field ??= Setup.ToJson();
 
@@ -123,7 +126,10 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
 
     private static BadInput TooLong() => new("A page keeps at most 75 minutes of a run, over all branches: start it again.");
 
-    private ClusterConsole CommandsAt(ClusterMoment moment) => new(moment, () => Reach(moment), Setup.HasBank);
+    private LiveCluster StartNodes() => new(Setup, Settings, Application.IsOwn, Application.Begin);
+
+    private ClusterConsole CommandsAt(ClusterMoment moment) =>
+        new(moment, () => Reach(moment), Application.PalettesOf(Setup, () => Reach(moment)));
 
     private void Report(ClusterMoment moment) => _report($"The cluster is taking the steps of this run: {moment.Name} so far.");
 
@@ -138,7 +144,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
         var path = wanted.Path();
         if (_reached is null || !path.Contains(_reached))
         {
-            _cluster = new LiveCluster(Setup, Settings);
+            _cluster = StartNodes();
             _cluster.Look();
             _reached = path[0];
         }
@@ -182,7 +188,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
         {
             return new ClusterMoment(from, move, _cluster) { Ending = halted.Message };
         }
-        catch (Exception error) when (Setup.Code is not null && error is not (TimeoutException or OutOfMemoryException))
+        catch (Exception error) when (Application.IsOwn && error is not (TimeoutException or OutOfMemoryException))
         {
             var ending = $"The run was stopped, because {error.GetType().Name} was thrown outside any actor: {error.Message}";
             return new ClusterMoment(from, move, _cluster) { Ending = SafeText.Shorten(ending, 400) };

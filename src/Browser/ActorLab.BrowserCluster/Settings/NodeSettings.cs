@@ -12,13 +12,14 @@ internal sealed class NodeSettings
     private readonly bool _isEdited;
     private readonly List<HoconSetting> _all;
 
-    /// <param name="hocon">Null for the bank's own.</param>
+    /// <param name="hocon">Null if it was not edited.</param>
     /// <param name="hasOwnCode">Whether the reader's own actors run.</param>
+    /// <param name="usual">What <paramref name="hocon"/> is unless it was edited; null for the bank's own.</param>
     /// <exception cref="Console.BadInput">The text has a mistake, or Akka refuses a value.</exception>
-    public NodeSettings(string? hocon, bool hasOwnCode = false)
+    public NodeSettings(string? hocon, bool hasOwnCode = false, string? usual = null)
     {
         _isEdited = hocon is not null;
-        _all = HoconSetting.AllIn(hocon ?? BankSettings.Editable);
+        _all = HoconSetting.AllIn(hocon ?? usual ?? BankSettings.Editable);
         foreach (var setting in _all)
         {
             if (_isEdited && SettingRules.WhyIgnored(setting, _all, hasOwnCode) is { } ignored)
@@ -66,8 +67,14 @@ internal sealed class NodeSettings
         return new FlatConfig(SettingRules.OfBrowser).WithFallback(HoconSetting.ToConfig(own)).WithFallback(SettingRules.OfBank);
     }
 
-    private static HoconSetting SeedsOf(IEnumerable<string> nodes) =>
-        new(null, SettingRules.SeedNodes, $"[{string.Join(", ", nodes.Select(seed => $"\"{NodeAddresses.Of(seed)}\""))}]", 0);
+    /// <summary>Only the reader's settings that take effect on a node.</summary>
+    public Config OwnOf(string node) => HoconSetting.ToConfig(UsedBy(node));
+
+    private static HoconSetting SeedsOf(IEnumerable<string> nodes)
+    {
+        var addresses = nodes.Select(seed => $"\"{NodeAddresses.Of(seed, BankSettings.SystemName)}\"");
+        return new(null, SettingRules.SeedNodes, $"[{string.Join(", ", addresses)}]", 0);
+    }
 
     private string Masked(HoconSetting setting)
     {

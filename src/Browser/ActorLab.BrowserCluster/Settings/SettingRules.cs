@@ -53,7 +53,21 @@ internal static class SettingRules
         typeof(Akka.DistributedData.DistributedData),
     ];
 
-    public static Config OfBrowser { get; } = ConfigurationFactory.FromResource("browser.hocon", typeof(SettingRules).Assembly);
+    /// <summary>What every actor system needs in a browser.</summary>
+    public static Config OfEverySystem { get; } = ConfigurationFactory.FromResource("browser.hocon", typeof(SettingRules).Assembly);
+
+    /// <summary>The same for an actor system that the page creates itself. The inspector reads its log from the event stream.</summary>
+    public static Config OfBrowser { get; } = ConfigurationFactory.ParseString("""
+        akka {
+          loglevel = INFO
+          loggers = []
+          log-config-on-start = off
+          actor.provider = cluster
+          actor.telemetry.enabled = on
+          persistence.journal.plugin = akka.persistence.journal.browser
+          persistence.snapshot-store.plugin = akka.persistence.snapshot-store.browser
+        }
+        """).WithFallback(OfEverySystem);
 
     public static Config OfBank { get; } = BankSettings.Fallback;
 
@@ -90,9 +104,9 @@ internal static class SettingRules
 
         if (setting.Path == SeedNodes)
         {
-            var own = NodeAddresses.Ports.Keys.Select(node => $"{NodeAddresses.Of(node)}");
+            var own = NodeAddresses.Ports.Keys.Select(node => $"{NodeAddresses.Of(node, BankSettings.SystemName)}");
             var hasOthers = HoconSetting.ToConfig([setting]).GetStringList(SeedNodes).Except(own).Any();
-            return hasOthers ? $"The nodes here have addresses such as {NodeAddresses.Of("n2")}." : null;
+            return hasOthers ? $"The nodes here have addresses such as {NodeAddresses.Of("n2", BankSettings.SystemName)}." : null;
         }
 
         if (OfBrowser.GetValue(setting.Path) is { } needed && !needed.IsObject())

@@ -1,12 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Microsoft.CodeAnalysis.Emit;
 
 namespace ActorLab.Playground;
-
-/// <summary>An error of the compiler. Lines and columns count from 1.</summary>
-internal sealed record Mistake(string File, int Line, int Column, int EndLine, int EndColumn, string Text);
 
 /// <summary>Compiles what a reader has written or changed. It runs none of it.</summary>
 /// <param name="read">Gives the bytes of an assembly, by name.</param>
@@ -14,11 +9,10 @@ internal sealed class Compiler(Func<string, byte[]> read)
 {
     public const string ChangedPart = "ActorLab.Edited.Part";
 
-    /// <summary>The assembly of a reader's actors. The cluster puts another number into this name each time that it loads them.</summary>
+    /// <summary>Ends the names of a reader's Akka.NET assemblies. The cluster puts another number into it whenever it loads them.</summary>
     public const string Actors = "Your00000000Actors";
 
     private const string Whole = "ActorLab.Edited";
-    private const int MaxMistakes = 50;
 
     /// <summary>What the projects of the lab and its templates import in every file.</summary>
     private const string Usings = $"""
@@ -89,11 +83,7 @@ internal sealed class Compiler(Func<string, byte[]> read)
         "ActorLab.Exhibits", "ActorLab.Cluster", "ActorLab.Console", "Akka", "Akka.Cluster", "Akka.DistributedData", "netstandard",
     ];
 
-    private static readonly CSharpParseOptions Language =
-        new CSharpParseOptions(LanguageVersion.Latest).WithFeatures([new("FileBasedProgram", "true")]);
-
-    private readonly Dictionary<string, MetadataReference> _references = [];
-    private readonly Dictionary<string, (string Text, SyntaxTree Tree)> _trees = [];
+    private readonly CompilerInputs _inputs = new(read);
     private readonly Dependents _dependents = new();
 
     /// <summary>The unchanged files that use the changed ones, as they were last compiled.</summary>
@@ -102,6 +92,8 @@ internal sealed class Compiler(Func<string, byte[]> read)
     /// <summary>It has the symbols of the libraries, which take long to read.</summary>
     private CSharpCompilation? _lastCompilation;
 
+    public ProgramCompiler Programs => field ??= new ProgramCompiler(_inputs, read);
+
     /// <param name="kind">What the files are.</param>
     /// <param name="files">By path. Of a classic, all the files of its folder.</param>
     /// <param name="originals">By path, the lab's text of those that the reader has changed.</param>
@@ -109,6 +101,11 @@ internal sealed class Compiler(Func<string, byte[]> read)
     public (Compiled? Code, List<Mistake> Mistakes) Compile(
         CodeKind kind, Dictionary<string, string> files, Dictionary<string, string> originals)
     {
+        if (kind == CodeKind.Program)
+        {
+            return Programs.Compile(files);
+        }
+
         var paths = kind == CodeKind.Classic ? _dependents.Of(files, originals.Keys) : [.. files.Keys];
         if (kind == CodeKind.Classic && originals.All(one => DeclaresTheSame(one.Key, one.Value, files[one.Key]))
             && InTwoParts(files, paths, originals.Keys) is { } parts)
@@ -125,22 +122,8 @@ internal sealed class Compiler(Func<string, byte[]> read)
         return (new Compiled(kind == CodeKind.Actors ? GuardCalls.Add(assembly, read) : LineMarks.Add(assembly, read)), mistakes);
     }
 
-    private static Mistake MistakeOf(Diagnostic diagnostic)
-    {
-        var span = diagnostic.Location.GetMappedLineSpan();
-        var (start, end) = (span.StartLinePosition, span.EndLinePosition);
-        return new Mistake(span.Path ?? "", start.Line + 1, start.Character + 1, end.Line + 1, end.Character + 1, diagnostic.GetMessage());
-    }
-
-    /// <summary>MemoryPack's generator does not run here. A record without its attributes gets a codec that the lab derives.</summary>
-    private static SyntaxNode WithoutMemoryPack(SyntaxNode root) => root.RemoveNodes(
-        root.DescendantNodes(node => node is not StatementSyntax).OfType<AttributeListSyntax>()
-            .Where(list => list.Attributes is not [{ Name: IdentifierNameSyntax { Identifier.Text: "MemoryPackUnion" } }])
-            .Where(list => list.Attributes.All(attribute => $"{attribute.Name}".StartsWith("MemoryPack", StringComparison.Ordinal))),
-        SyntaxRemoveOptions.KeepExteriorTrivia)!;
-
     private bool DeclaresTheSame(string path, string original, string changed) =>
-        SyntaxFactory.AreEquivalent(TreeOf($"original/{path}", original), TreeOf(path, changed), topLevel: true);
+        SyntaxFactory.AreEquivalent(_inputs.TreeOf($"original/{path}", original), _inputs.TreeOf(path, changed), topLevel: true);
 
     /// <summary>
     /// Most edits change only the bodies of methods. The scenarios and mutants that use those methods are then compiled once, against the
@@ -184,7 +167,10 @@ internal sealed class Compiler(Func<string, byte[]> read)
             _ => usesExhibits ? "" : UsingsOfAlgorithms,
         };
         List<SyntaxTree> trees =
-            [TreeOf("usings", Usings), TreeOf("lab", surroundings), .. paths.Select(path => TreeOf(path, files[path]))];
+        [
+            _inputs.TreeOf("usings", Usings), _inputs.TreeOf("lab", surroundings),
+            .. paths.Select(path => _inputs.TreeOf(path, files[path])),
+        ];
         var options = new CSharpCompilationOptions(
             kind == CodeKind.Own ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary,
             nullableContextOptions: NullableContextOptions.Annotations, concurrentBuild: false, warningLevel: 0);
@@ -192,43 +178,11 @@ internal sealed class Compiler(Func<string, byte[]> read)
             .Select(extension => extension.Class).ToSet();
         var references = Libraries
             .Concat(kind == CodeKind.Actors ? LibrariesOfActors : LibrariesOfRoles.Concat(usesExhibits ? LibrariesOfExhibits : []))
-            .Select(library => ReferenceTo(library, library is "ActorLab.Algorithms" or "ActorLab.Exhibits" ? extensions : []));
-        using var image = new MemoryStream();
+            .Select(library => _inputs.ReferenceTo(library, library is "ActorLab.Algorithms" or "ActorLab.Exhibits" ? extensions : []));
         _lastCompilation = _lastCompilation is { } last && last.AssemblyName == name && last.References.SequenceEqual(references)
             ? last.WithOptions(options).RemoveAllSyntaxTrees().AddSyntaxTrees(trees)
             : CSharpCompilation.Create(name, trees, references, options);
-        var result = _lastCompilation.Emit(image, options: new EmitOptions(debugInformationFormat: DebugInformationFormat.Embedded));
-        return result.Success
-            ? (image.ToArray(), [])
-            : (null, [.. result.Diagnostics.Where(one => one.Severity == DiagnosticSeverity.Error).Take(MaxMistakes).Select(MistakeOf)]);
-    }
-
-    private MetadataReference ReferenceTo(string name, Set<string> replaced)
-    {
-        var key = $"{name} {replaced}";
-        if (!_references.TryGetValue(key, out var reference))
-        {
-            var image = replaced.IsEmpty ? read(name) : ExtensionClasses.MovedAside(read(name), replaced);
-            _references[key] = reference = MetadataReference.CreateFromImage(image);
-        }
-
-        return reference;
-    }
-
-    private SyntaxTree TreeOf(string path, string text)
-    {
-        if (!_trees.TryGetValue(path, out var known) || known.Text != text)
-        {
-            // For a tree with a path, the compiler would wait for another thread to hash its text.
-            var tree = CSharpSyntaxTree.ParseText($"#line 1 \"{path}\"\n{text}", Language, encoding: System.Text.Encoding.UTF8);
-            if (text.Contains("[MemoryPack", StringComparison.Ordinal))
-            {
-                tree = tree.WithRootAndOptions(WithoutMemoryPack(tree.GetRoot()), Language);
-            }
-
-            _trees[path] = known = (text, tree);
-        }
-
-        return known.Tree;
+        var (image, errors) = CompilerInputs.Emit(_lastCompilation, resources: []);
+        return (image, errors.ConvertAll(Mistake.Of));
     }
 }

@@ -10,7 +10,9 @@ namespace ActorLab.Playground;
 /// </summary>
 internal static class GuardCalls
 {
-    public static byte[] Add(byte[] assembly, Func<string, byte[]> read) => Rewriting.Apply(assembly, read, module =>
+    public static byte[] Add(byte[] assembly, Func<string, byte[]> read) => Rewriting.Apply(assembly, read, AddTo);
+
+    public static void AddTo(ModuleDefinition module)
     {
         var cluster = new AssemblyNameReference("ActorLab.BrowserCluster", typeof(GuardCalls).Assembly.GetName().Version);
         module.AssemblyReferences.Add(cluster);
@@ -19,7 +21,15 @@ internal static class GuardCalls
         {
             Guard(method, guard);
         }
-    });
+
+        foreach (var method in module.GetMemberReferences().Where(IsNativeOfEnvironment))
+        {
+            method.DeclaringType = new TypeReference(cluster.Name, "OwnEnvironment", module, cluster);
+        }
+    }
+
+    private static bool IsNativeOfEnvironment(MemberReference member) =>
+        member is { Name: "Exit" or "GetCommandLineArgs", DeclaringType.FullName: "System.Environment" };
 
     private static void Guard(MethodDefinition method, TypeReference guard)
     {
@@ -30,6 +40,7 @@ internal static class GuardCalls
         }
 
         var body = method.Body;
+        var types = method.Module.TypeSystem;
         var calls = new List<(Instruction Before, string Check, SequencePoint Place)>();
         foreach (var instruction in body.Instructions)
         {
@@ -40,7 +51,6 @@ internal static class GuardCalls
         }
 
         calls.Add((body.Instructions[0], "Enter", points[0]));
-        var types = method.Module.TypeSystem;
         body.SimplifyMacros();
         foreach (var (before, check, place) in calls)
         {
@@ -55,6 +65,8 @@ internal static class GuardCalls
         _ when instruction.Previous?.OpCode.OpCodeType == OpCodeType.Prefix => null,
         MethodReference { Name: "Start" or "UnsafeStart", DeclaringType.FullName: "System.Threading.Thread" } => "StartThread",
         MethodReference { Name: "Wait" or "WaitAll" or "WaitAny" or "WaitOne" or "Sleep" or "get_Result" or "GetResult" } => "MayBlock",
+        MethodReference { Name: "ReadLine" or "ReadKey" or "Read" or "get_In", DeclaringType.FullName: "System.Console" } => "MayBlock",
+        MethodReference method when IsNativeOfEnvironment(method) => "MayBlock",
         _ => null,
     };
 }

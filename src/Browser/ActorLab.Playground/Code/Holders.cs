@@ -14,8 +14,11 @@ internal enum CodeKind
     /// <summary>The solution of an exercise.</summary>
     Exercise,
 
-    /// <summary>An Akka.NET application for the cluster in the browser.</summary>
+    /// <summary>Akka.NET actors in the form of earlier releases: they have no <c>Main</c>, and a class opens each node.</summary>
     Actors,
+
+    /// <summary>An ordinary Akka.NET program, with its projects, its settings and perhaps a description.</summary>
+    Program,
 }
 
 /// <summary>Finds algorithms in assemblies.</summary>
@@ -29,6 +32,7 @@ internal static class Holders
         "own" => CodeKind.Own,
         "exercise" => CodeKind.Exercise,
         "actors" => CodeKind.Actors,
+        "program" => CodeKind.Program,
         _ => throw new FormatException("The code must be that of a classic, your own, or an exercise."),
     };
 

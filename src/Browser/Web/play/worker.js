@@ -52,7 +52,7 @@ async function startEngine(files, page) {
   const [loader, runtime, native] = await Promise.all(["dotnet.js", "dotnet.runtime.js", "dotnet.native.js"].map(load));
   const wasm = new Response(files.get("dotnet.native.wasm"), { headers: { "Content-Type": "application/wasm" } });
   const assemblies = [...files].filter(([name]) => name.endsWith(".dll")).map(([name, buffer]) => ({ name, virtualPath: name, buffer }));
-  const project = files.has("ActorLab.BrowserCluster.dll") ? "BrowserCluster" : "Playground";
+  const project = ["BrowserPrograms", "BrowserCluster"].find(name => files.has(`ActorLab.${name}.dll`)) ?? "Playground";
   const dotnet = await loader.dotnet.withConfig({
     mainAssemblyName: `ActorLab.${project}`,
     globalizationMode: "invariant",
@@ -65,7 +65,7 @@ async function startEngine(files, page) {
     },
   }).create();
   // .NET has copied the files, but keeps the originals. Transferring them frees those, and only the compiler would read them again.
-  if (project === "BrowserCluster") structuredClone(null, { transfer: [...files.values()] });
+  if (project !== "Playground") structuredClone(null, { transfer: [...files.values()] });
   dotnet.setModuleImports("worker", {
     /** @param {string} name */
     miss: name => page.postMessage({ misses: name }),

@@ -11,6 +11,12 @@ internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults
     /// <summary>How long the faults go on. The workload goes on until the nodes have recovered.</summary>
     public required TimeSpan Time { get; init; }
 
+    /// <summary>Ends the faults before their <see cref="Time"/>, for a run in which a person chooses them.</summary>
+    public Func<bool> IsTimeUp { get; init; } = () => false;
+
+    /// <summary>Gets the clients before they send anything, so that a person's operations can join their history. Null for none.</summary>
+    public Action<RunClients>? ShareClients { get; init; }
+
     public required Pace Pace { get; init; }
 
     /// <summary>How soon every node must serve once the faults have ended and all processes are up.</summary>

@@ -48,6 +48,7 @@ internal sealed class Runner
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         using var abandoned = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        _run.ShareClients?.Invoke(_clients);
         var load = _clients.Drive(_run.Pace, over.Token, abandoned.Token);
         var (healedAt, recovery, isWhole) = (0L, default(Recovery), false);
         try
@@ -118,7 +119,7 @@ internal sealed class Runner
         try
         {
             while (TimeSpan.FromMicroseconds(_clients.Now) is var now && now < _run.Time && !broken.IsCompleted && !load.IsFaulted
-                && _clients.Count < RunClients.MaxOperations)
+                && _clients.Count < RunClients.MaxOperations && !_run.IsTimeUp())
             {
                 _progress($"{now.TotalSeconds:0} of {_run.Time.TotalSeconds:0} s: {_clients.Succeeded:N0} of {Counted.Of(_clients.Count, "operation")} "
                     + $"succeeded, {Counted.Of(_bites.Count, "fault")}");

@@ -24,9 +24,12 @@ internal sealed class PeerLinks(string self, Dictionary<string, int> ports, Func
 
     public Action<string, ReadOnlyMemory<byte>>? Received { get; set; }
 
+    /// <summary>Turns a port that a program has chosen itself into the port by which the lab knows that node.</summary>
+    public Func<int?, int?> LabPortOf { get; init; } = port => port;
+
     public PeerLink? At(string? host, int? port) => isOfNode(host, port) ? At(port) : null;
 
-    public PeerLink? At(int? port) => port == ports[self] ? _own : _byPort.GetValueOrDefault(port ?? 0);
+    public PeerLink? At(int? port) => LabPortOf(port) == ports[self] ? _own : _byPort.GetValueOrDefault(LabPortOf(port) ?? 0);
 }
 
 /// <summary>The faults of the link to one node, and what they did. Safe for any thread.</summary>

@@ -57,17 +57,20 @@ internal abstract class NodeAgent
     public long FaultsVersion { get; private set; } = -1;
 
     /// <summary>Null until the program has created it.</summary>
-    public ExtendedActorSystem? System { get; private set; }
+    public ExtendedActorSystem? System { get; protected set; }
 
-    public Cluster Cluster { get; private set; } = null!;
+    public Cluster Cluster { get; protected set; } = null!;
 
     public AkkaView View { get; private set; } = null!;
 
     /// <summary>Null for a program without a generic host.</summary>
     public IServiceProvider? Services { get; private set; }
 
+    /// <inheritdoc cref="AgentConfig.HasCluster"/>
+    public virtual bool HasCluster => Config.HasCluster;
+
     /// <summary>Whether the actor system runs, and the program's host has started all its services.</summary>
-    public bool IsReady => (System is not null || !Config.HasCluster) && _isStarted();
+    public bool IsReady => (System is not null || !HasCluster) && _isStarted();
 
     public virtual HistorySource History => HistorySource.EventStream;
 
@@ -103,6 +106,8 @@ internal abstract class NodeAgent
             : Web.First?.ToString() ?? throw new OperationRefusedException("This node has no web server.");
         return new HttpClient(handler) { BaseAddress = new Uri($"{scheme}://{server}/") };
     }
+
+    public virtual ClusterApp LoadDescription() => Descriptions.Load(Config.Description);
 
     /// <summary>The requests that one of the description's services has handled.</summary>
     public virtual IReadOnlyList<ServiceRequest> ReceivedBy(string host) =>
@@ -201,7 +206,7 @@ internal abstract class NodeAgent
     }
 
     /// <returns>Such as <c>n2</c>, or <c>n2.2</c> for that node's second actor system.</returns>
-    public string NameOf(Address address) => Config.SystemAt(address.Host, address.Port) switch
+    public virtual string NameOf(Address address) => Config.SystemAt(address.Host, address.Port) switch
     {
         null => address.ToString(),
         (var node, 1) => node,

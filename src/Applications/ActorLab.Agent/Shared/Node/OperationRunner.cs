@@ -12,7 +12,7 @@ internal sealed class OperationRunner(NodeAgent node)
 
     private static readonly TimeSpan ClaimLimit = TimeSpan.FromSeconds(4);
 
-    private readonly Lazy<ClusterApp> _app = new(() => Descriptions.Load(node.Config.Description));
+    private readonly Lazy<ClusterApp> _app = new(node.LoadDescription);
     private readonly Lazy<HttpClient> _http = new(node.NewHttpClient);
     private bool _triesClaims;
 
@@ -33,7 +33,7 @@ internal sealed class OperationRunner(NodeAgent node)
 
         if (order.Workload == Membership)
         {
-            return order.F == "whole" && node.Config.HasCluster
+            return order.F == "whole" && node.HasCluster
                 && Missing(order.Members ?? node.Config.FirstNodes()) is { Length: > 0 } missing
                 ? Refusal(503, $"{node.Config.Node} sees {string.Join(", ", missing)}.")
                 : (200, new { });
@@ -77,7 +77,7 @@ internal sealed class OperationRunner(NodeAgent node)
     /// <returns>Null if the node takes operations.</returns>
     private string? WhyNotNow() => node switch
     {
-        { Config.HasCluster: false } => node.IsReady ? null : $"{node.Config.Node} is starting.",
+        { HasCluster: false } => node.IsReady ? null : $"{node.Config.Node} is starting.",
         { Cluster.IsTerminated: true } => $"The actor system of {node.Config.Node} has ended, but its process has not.",
         { IsReady: false } or { Cluster.SelfMember.Status: MemberStatus.Removed or MemberStatus.Joining } =>
             $"{node.Config.Node} is not a member of a cluster yet.",

@@ -22,6 +22,13 @@ internal sealed class SystemWatch(NodeAgent node)
         new Thread(() => KeepTicking(system)) { IsBackground = true, Name = "actorlab" }.Start();
     }
 
+    /// <summary>For a host that watches the members and the log itself, and has no thread to spare.</summary>
+    public void FollowFailuresAndClaims(ExtendedActorSystem system)
+    {
+        var failures = new FailureWatch(system);
+        EventTap.On(system, message => Judge(message, failures), typeof(ActorStarted), typeof(LogEvent), typeof((string, string, bool)));
+    }
+
     /// <summary>Claims that are broken have room of their own, so that many others cannot hide one.</summary>
     public void Claim(string judge, bool isTrue)
     {
@@ -65,6 +72,16 @@ internal sealed class SystemWatch(NodeAgent node)
     {
         JudgedEvents.Tell(message, node.NameOf);
         node.Relay(message);
+        if (message is LogEvent line)
+        {
+            _log.Tell(line);
+        }
+
+        Judge(message, failures);
+    }
+
+    private void Judge(object message, FailureWatch failures)
+    {
         switch (message)
         {
             case ActorStarted started:
@@ -73,7 +90,6 @@ internal sealed class SystemWatch(NodeAgent node)
                 node.Queries.Hear(started);
                 break;
             case LogEvent line:
-                _log.Tell(line);
                 failures.Hear(line);
                 break;
             case ("always", string claim, bool isTrue):
@@ -83,7 +99,7 @@ internal sealed class SystemWatch(NodeAgent node)
                 Claim(AgentJudges.Sometimes + claim, isTrue);
                 break;
             default:
-                break; // told above, or a tuple of the program's own
+                break; // an event of the cluster, or a tuple of the program's own
         }
     }
 }

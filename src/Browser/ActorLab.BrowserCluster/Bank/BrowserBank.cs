@@ -14,17 +14,18 @@ internal sealed class BrowserBank(Func<LiveCluster> reach) : IBankHost
     public Task<long?> Ask(string node, BankRequest request, TimeSpan limit, CancellationToken stopped)
     {
         var cluster = reach();
-        if (!cluster.Application.Takes(request.Name))
+        var bank = BranchRun.Of(cluster);
+        if (!bank.Code.Takes(request.Name))
         {
-            throw new CommandFailed($"This request calls {Application.SignatureOf(request.Name)}, which the class Branch lacks.");
+            throw new CommandFailed($"This request calls {BranchCode.SignatureOf(request.Name)}, which the class Branch lacks.");
         }
 
-        return cluster[node].Branch is null
+        return bank.BranchOf(cluster[node]) is null
             ? throw new CommandFailed($"The branch on {node} is not open yet.")
-            : cluster.Customers.Ask(cluster[node], request, limit);
+            : bank.Customers.Ask(cluster[node], request, limit);
     }
 
-    public void Configure(BankTuning tuning) => reach().Tuning = tuning;
+    public void Configure(BankTuning tuning) => BranchRun.Of(reach()).Tuning = tuning;
 
     public Task Restart(CommandContext c, bool erasesJournal, CancellationToken stopped)
     {
@@ -32,7 +33,8 @@ internal sealed class BrowserBank(Func<LiveCluster> reach) : IBankHost
         _ = cluster.Inject(new([.. cluster.Ids.Select(node => new FaultAction.Reboot(node))]), stopped);
         if (erasesJournal)
         {
-            cluster.EraseJournal();
+            cluster.Database.Erase();
+            cluster.Application.Users.ForgetWrites();
         }
 
         c.Line("all nodes are starting");

@@ -13,11 +13,11 @@ internal static class HeldValues
     private const int MaxAccounts = 6;
     private const int MaxEvents = 8;
 
-    public static HeldValue[] Of(List<RunningNode> living, SharedDatabase database)
+    public static HeldValue[] Of(BranchRun bank, List<RunningNode> living, SharedDatabase database)
     {
-        var open = living.FindAll(node => node.Branch is not null);
+        var open = living.FindAll(node => bank.BranchOf(node) is not null);
         var journal = open.Take(1).SelectMany(node => InJournal(database, node.Membership!.System));
-        return [.. open.SelectMany(OnNode), .. living.SelectMany(node => node.Replica?.Values ?? []), .. journal];
+        return [.. open.SelectMany(OnNode), .. living.SelectMany(node => bank.ReplicaOf(node)?.Values ?? []), .. journal];
     }
 
     private static IEnumerable<HeldValue> OnNode(RunningNode node)

@@ -49,7 +49,7 @@ internal sealed class NodeReplica
     {
         var (asked, type, name, consistency, update) = request;
         var node = cluster.Asked(asked);
-        var store = new CrdtStore(node.Replica!._system, start: 0, cluster.Nodes.Count);
+        var store = new CrdtStore(BranchRun.Of(cluster).ReplicaOf(node)!._system, start: 0, cluster.Nodes.Count);
         var answer = new TaskCompletionSource<Task<CrdtAnswer>>();
         cluster.Loop.Post(node.Process, new Action(() => answer.SetResult(update is null
             ? store.Read(type, name, consistency.Text, Durations.Format(consistency.Timeout))

@@ -21,16 +21,18 @@ internal sealed class Customers
     private readonly EventLoop _loop;
     private readonly ClusterSetup _setup;
     private readonly AppWatch _watch;
-    private readonly Application _application;
+    private readonly BranchCode _code;
+    private readonly Func<RunningNode, object?> _branchOf;
     private Dice _dice;
     private bool _hasOpened;
 
-    public Customers(EventLoop loop, ClusterSetup setup, AppWatch watch, Application application)
+    public Customers(EventLoop loop, ClusterSetup setup, AppWatch watch, BranchCode code, Func<RunningNode, object?> branchOf)
     {
         _loop = loop;
         _setup = setup;
         _watch = watch;
-        _application = application;
+        _code = code;
+        _branchOf = branchOf;
         Answers = setup.AnswersFrom is { } second ? new AnswerCheck(second) : null;
         _dice = new Dice(~(ulong)setup.Seed);
         if (setup.Rate > 0)
@@ -58,7 +60,7 @@ internal sealed class Customers
     {
         _loop.After(TimeSpan.FromSeconds(1.0 / _setup.Rate), _loop.Driver, Arrive);
         var node = Serving.ElementAtOrDefault((int)_dice.Below(Serving.Count));
-        var request = Enumerable.Range(0, MaxDraws).Select(_ => Draw()).FirstOrDefault(drawn => _application.Takes(drawn.Name));
+        var request = Enumerable.Range(0, MaxDraws).Select(_ => Draw()).FirstOrDefault(drawn => _code.Takes(drawn.Name));
         if (!_hasOpened && (Serving.Count >= _setup.Nodes || _loop.Now >= OpensBy))
         {
             Open();
@@ -74,7 +76,7 @@ internal sealed class Customers
     private void Open()
     {
         _hasOpened = true;
-        if (Serving.Count == 0 || !_application.Takes("balance"))
+        if (Serving.Count == 0 || !_code.Takes("balance"))
         {
             return;
         }
@@ -83,7 +85,7 @@ internal sealed class Customers
         {
             var node = Serving[number % Serving.Count];
             var read = new BankRequest("balance", $"account-{number}");
-            _loop.After(TimeSpan.FromMilliseconds(50 * number), node.Process, () => _application.Serve(node.Branch!, read));
+            _loop.After(TimeSpan.FromMilliseconds(50 * number), node.Process, () => _code.Serve(_branchOf(node)!, read));
         }
     }
 
@@ -114,7 +116,7 @@ internal sealed class Customers
 
         _loop.After(limit ?? Patience, _loop.Driver, () => End(Outcome.Unknown, $"{node.Name} did not answer."));
         _loop.Post(node.Process, new Action(() =>
-            _application.Serve(node.Branch!, request, limit).ContinueWith(Hear, TaskScheduler.Default)));
+            _code.Serve(_branchOf(node)!, request, limit).ContinueWith(Hear, TaskScheduler.Default)));
 
         void Hear(Task<long> answer)
         {

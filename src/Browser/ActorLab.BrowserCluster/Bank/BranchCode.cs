@@ -1,10 +1,7 @@
 using System.Reflection;
-using System.Runtime.Loader;
-using System.Text;
 using ActorLab.Applications;
 using ActorLab.Bank;
 using ActorLab.Console;
-using ActorLab.Playground;
 using Akka.Actor;
 
 namespace ActorLab.BrowserCluster;
@@ -13,7 +10,7 @@ namespace ActorLab.BrowserCluster;
 /// The actors that the nodes run: the bank's, or a reader's. A reader's code refers to nothing of the lab, so it is called by convention:
 /// it has a class like <see cref="Branch"/>, with <c>Open</c> and any of the requests.
 /// </summary>
-internal sealed class Application
+internal sealed class BranchCode
 {
     private static readonly Dictionary<string, MethodInfo> BankRequests = new Dictionary<string, string>
     {
@@ -27,17 +24,15 @@ internal sealed class Application
         ["stall"] = nameof(Branch.Stall),
     }.ToDictionary(request => request.Key, request => typeof(Branch).GetMethod(request.Value)!);
 
-    private static int _loads;
-
     private readonly Dictionary<string, MethodInfo> _requests = [];
     private readonly MethodInfo _open;
     private readonly MethodInfo? _withPatience;
 
     /// <param name="code">A reader's assembly; null for the bank.</param>
     /// <exception cref="BadInput">It does not follow the convention.</exception>
-    public Application(byte[]? code)
+    public BranchCode(byte[]? code)
     {
-        Own = code is null ? null : LoadAfresh(code);
+        Own = code is null ? null : OwnAssemblies.LoadAfresh(code)[0]; // a run repeats only if its static fields start afresh
         var branch = Own is null ? typeof(Branch) : Own.GetType(typeof(Branch).FullName!);
         if (branch?.GetMethod(nameof(Branch.Open), [typeof(ActorSystem)]) is not { IsStatic: true } open
             || open.ReturnType != typeof(Task<>).MakeGenericType(branch))
@@ -97,21 +92,4 @@ internal sealed class Application
     }
 
     private static Type[] ParametersOf(MethodInfo method) => Array.ConvertAll(method.GetParameters(), parameter => parameter.ParameterType);
-
-    /// <summary>
-    /// A run repeats only if its static fields start afresh, so each run gets a copy. The copy needs a name of its own, because Akka and
-    /// its serializer remember types by name.
-    /// </summary>
-    private static Assembly LoadAfresh(byte[] code)
-    {
-        var copy = code.ToArray();
-        var compiledName = Encoding.UTF8.GetBytes(Compiler.Actors);
-        var name = Encoding.UTF8.GetBytes(Compiler.Actors.Replace($"{0:D8}", $"{++_loads:D8}", StringComparison.Ordinal));
-        while (copy.AsSpan().IndexOf(compiledName) is >= 0 and var start)
-        {
-            name.CopyTo(copy, start);
-        }
-
-        return AssemblyLoadContext.Default.LoadFromStream(new MemoryStream(copy));
-    }
 }

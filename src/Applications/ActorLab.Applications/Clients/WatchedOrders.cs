@@ -1,0 +1,51 @@
+using System.Text.Json.Nodes;
+using ActorLab.Agent;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>Puts the operations of a description in the terms of an <see cref="AppWatch"/>, which checks counters and sets.</summary>
+internal static class WatchedOrders
+{
+    public static WatchedRequest RequestOf(OperationOrder order, string node, IEnumerable<WorkloadManifest> workloads)
+    {
+        var workload = workloads.FirstOrDefault(known => known.Name == order.Workload);
+        var value = order.F is "add" or "write" or "enqueue" ? $"{order.Value}" : "";
+        return new WatchedRequest(node, $"{order.F} {order.Key} {value}".TrimEnd())
+        {
+            Kind = workload?.Kind == WorkloadKind.Operation ? order.Workload : $"{order.F} {order.Workload}",
+            Key = workload is not null && IsJudged(workload) ? order.Key : null,
+            IsOfSet = workload?.Kind == WorkloadKind.Set,
+            Adds = order.F == "add" ? order.Value : null,
+        };
+    }
+
+    /// <returns>The reply of an answered request as <see cref="AppWatch.End"/> takes it; null unless it read a counter or a set.</returns>
+    public static object? ReplyTo(WatchedRequest request, JsonNode? reply)
+    {
+        if (request is not { Key: not null, Adds: null })
+        {
+            return null;
+        }
+
+        return request.IsOfSet ? (reply as JsonArray ?? []).GetValues<long>().ToArray() : (long)reply!;
+    }
+
+    /// <summary>The verdicts of a watch, and one for each workload that it cannot check.</summary>
+    /// <param name="watch">Has seen the operations.</param>
+    /// <param name="workloads">Of the description.</param>
+    /// <param name="now">The time.</param>
+    /// <param name="remedy">A clause that says how those workloads are checked.</param>
+    public static IEnumerable<LiveVerdict> Verdicts(AppWatch watch, IReadOnlyList<WorkloadManifest> workloads, long now, string remedy)
+    {
+        var unjudged =
+            from workload in workloads
+            where !IsJudged(workload) && workload.Kind != WorkloadKind.Operation
+            select new LiveVerdict(
+                $"{workload.Kind} {workload.Name}", "The answers are what the description allows.", RunVerdict.NotReached, 0,
+                $"It needs a whole history: {remedy}.");
+        return watch.Verdicts(now).Where(verdict => workloads.Any(IsJudged) || verdict.Name != KeptWrites.Name).Concat(unjudged);
+    }
+
+    private static bool IsJudged(WorkloadManifest workload) => workload.Kind is WorkloadKind.Counter or WorkloadKind.Set;
+}

@@ -1,0 +1,33 @@
+using System.Text.Json.Nodes;
+using ActorLab.Applications;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Playground;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>
+/// Actors that have a class <c>Branch</c> and no <c>Main</c>. These are the built-in bank, which so starts without a compiler or a host,
+/// and the code in links and browsers from before the page ran whole programs.
+/// </summary>
+/// <param name="code">A reader's assembly; null for the bank.</param>
+internal sealed class BranchApplication(byte[]? code = null) : IPageApplication
+{
+    public bool IsOwn => code is not null;
+
+    public SettingFrame[] Parameters => ClusterSetup.Parameters;
+
+    public string SummaryOf(ClusterSetup setup) => setup.HasBank
+        ? "A small bank: its accounts are sharded, and its tickets a singleton."
+        : "Akka's replicator on each node. The commands of crdt change its values.";
+
+    public NodeSettings SettingsOf(string? hocon) => new(hocon, IsOwn);
+
+    public IApplicationRun Begin(LiveCluster cluster) => new BranchRun(cluster, new BranchCode(code));
+
+    public IEnumerable<Palette> PalettesOf(ClusterSetup setup, Func<LiveCluster> reach) =>
+        [setup.HasBank ? new BankPalette(new BrowserBank(reach)).Palette : NodeReplica.PaletteOver(reach)];
+
+    public JsonObject ToSpec(ClusterRun run, JsonNode request) => ClusterSpec.Answer(run, request);
+}

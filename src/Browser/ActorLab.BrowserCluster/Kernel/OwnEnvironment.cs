@@ -1,0 +1,20 @@
+namespace ActorLab.BrowserCluster;
+
+/// <summary>
+/// The methods of <see cref="Environment"/> that are native code, and so cannot be hooked. The compiler makes a reader's code call these.
+/// </summary>
+public static class OwnEnvironment
+{
+    /// <summary>Ends the running process of a program, and does not return. It does nothing for other code.</summary>
+    internal static Action<int>? Exiting { get; set; }
+
+    internal static Func<string[]?>? CommandLine { get; set; }
+
+    public static void Exit(int code)
+    {
+        Exiting?.Invoke(code);
+        CodeGuard.Refuse($"exits with code {code}");
+    }
+
+    public static string[] GetCommandLineArgs() => CommandLine?.Invoke() ?? [];
+}

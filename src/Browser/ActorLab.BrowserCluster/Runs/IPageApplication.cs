@@ -1,0 +1,32 @@
+using System.Text.Json.Nodes;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Playground;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>The code that the page runs on its nodes. One instance serves all runs of that code.</summary>
+internal interface IPageApplication
+{
+    /// <summary>Whether it is a reader's code, which <see cref="CodeGuard"/> must watch.</summary>
+    bool IsOwn { get; }
+
+    /// <summary>Those of <see cref="ClusterSetup.Parameters"/> that have an effect on it.</summary>
+    SettingFrame[] Parameters { get; }
+
+    string SummaryOf(ClusterSetup setup);
+
+    /// <param name="hocon">What the reader has written under Settings; null if nothing was changed.</param>
+    /// <exception cref="BadInput">It has a mistake.</exception>
+    NodeSettings SettingsOf(string? hocon);
+
+    /// <exception cref="BadInput">The code cannot run.</exception>
+    IApplicationRun Begin(LiveCluster cluster);
+
+    /// <summary>The commands that it adds to the console.</summary>
+    IEnumerable<Palette> PalettesOf(ClusterSetup setup, Func<LiveCluster> reach);
+
+    /// <summary>Saves the way to the moment that is shown as a spec.</summary>
+    JsonObject ToSpec(ClusterRun run, JsonNode request);
+}

@@ -1,0 +1,49 @@
+using ActorLab.Seeded;
+using Akka.Actor;
+using Akka.Actor.Setup;
+using Akka.Configuration;
+
+namespace ActorLab.BrowserPrograms;
+
+/// <summary>
+/// The methods of Akka that are hooked for a reader's program. They only supply settings and watch. The site patches the assemblies of
+/// the engine for programs with these and the other <see cref="Owners"/>.
+/// </summary>
+internal static class ProgramHooks
+{
+    private const string Create = "CreateAndStartSystem(String,Config,ActorSystemSetup)";
+
+    /// <summary>The kinds of dispatcher that Akka has. Each starts threads, or needs a synchronization context.</summary>
+    private static readonly string[] OwnDispatchers =
+        ["Dispatcher", "PinnedDispatcher", "ForkJoinDispatcher", "TaskDispatcher", "SynchronizedDispatcher"];
+
+    /// <summary>All classes that have hooks.</summary>
+    public static Type[] Owners =>
+        [typeof(LoopHooks), typeof(ProgramHooks), typeof(ProcessHooks), typeof(ConsoleHooks), typeof(HostHooks), typeof(TypeHooks)];
+
+    [Hook("Akka.Actor.ActorSystem", Create, "Akka", IsBefore = true)]
+    public static void BeginSystem(ref string name, ref Config config, ref ActorSystemSetup setup)
+    {
+        if (ProgramProcess.Current is { } process)
+        {
+            config = process.BeginSystem(name, config ?? Config.Empty, setup ?? ActorSystemSetup.Empty);
+        }
+    }
+
+    [Hook("Akka.Actor.ActorSystem", Create, "Akka", IsAfter = true)]
+    public static ActorSystem EndSystem(ActorSystem system, string name, Config config, ActorSystemSetup setup)
+    {
+        ProgramProcess.Current?.EndSystem((ExtendedActorSystem)system);
+        return system;
+    }
+
+    /// <summary>A dispatcher may be defined anywhere in the settings. It keeps its name and its throughput.</summary>
+    [Hook("Akka.Dispatch.Dispatchers", "ConfiguratorFrom(Config)", "Akka", IsBefore = true)]
+    public static void ConfigureDispatcher(object dispatchers, ref Config config)
+    {
+        if (OwnDispatchers.Contains(config.GetString("type")))
+        {
+            config = ConfigurationFactory.ParseString($"type = \"{SettingRules.OfEverySystem.GetString("dispatcher")}\"").WithFallback(config);
+        }
+    }
+}

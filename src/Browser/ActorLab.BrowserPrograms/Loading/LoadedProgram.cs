@@ -1,0 +1,134 @@
+using System.Reflection;
+using System.Reflection.Metadata;
+using System.Reflection.PortableExecutable;
+using ActorLab.Agent;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Playground;
+using ActorLab.Seeded;
+
+namespace ActorLab.BrowserPrograms;
+
+/// <summary>The assemblies of a reader's program, and which of them each node runs. All nodes and all runs share this one copy.</summary>
+internal sealed class LoadedProgram
+{
+    private readonly Type? _description;
+
+    /// <exception cref="BadInput">Its description cannot be used.</exception>
+    public LoadedProgram(Compiled code)
+    {
+        Assemblies = OwnAssemblies.LoadAfresh(code.Assemblies);
+        Current = this;
+        NeedsOwnAddresses = code.Assemblies.Any(NamesMembersByAddress);
+        _description = FindDescription();
+        Manifest = _description is null ? null : ReadManifest();
+        Nodes = Manifest is null ? NodesWithoutDescription() : [.. Manifest.Programs.SelectMany(NodesOf)];
+        if (Nodes.Count is 0 or > NodeAddresses.MaxNodes)
+        {
+            throw new BadInput($"That makes {Counted.Of(Nodes.Count, "node")}, and a page runs from 1 to {NodeAddresses.MaxNodes}.");
+        }
+
+        var unknown = Manifest?.Demands.Scenario.SelectMany(step => step.Nodes).Except(NodeAddresses.Ports.Keys.Take(Nodes.Count));
+        if (unknown?.FirstOrDefault() is { } name)
+        {
+            throw new BadInput($"The scenario names {SafeText.Shorten(name, 40)}, and the description has no such node.");
+        }
+    }
+
+    /// <summary>The one that was loaded last.</summary>
+    public static LoadedProgram? Current { get; private set; }
+
+    /// <summary>Each comes after those that it refers to.</summary>
+    public Assembly[] Assemblies { get; }
+
+    /// <summary>Null without a description.</summary>
+    public AppManifest? Manifest { get; }
+
+    /// <summary>Without a description, one node for each project that is a program.</summary>
+    public List<NodeStart> Nodes { get; }
+
+    /// <summary>Whether it joins or contacts a cluster by addresses in its code, which would not work with those of the lab.</summary>
+    public bool NeedsOwnAddresses { get; }
+
+    /// <summary>The name that an assembly has when <c>dotnet build</c> makes it.</summary>
+    public static string NameOf(Assembly assembly) => assembly.GetName().Name![..^(Compiler.Actors.Length + 1)];
+
+    /// <summary>Each process has an instance of its own.</summary>
+    public ClusterApp CreateDescription() => (ClusterApp)Activator.CreateInstance(_description!, nonPublic: true)!;
+
+    /// <summary>Settings name a type by the assembly that it has in a real build.</summary>
+    /// <returns>The name under which the type is found here; for any other type, the same name.</returns>
+    public string Resolve(string typeName)
+    {
+        if (typeName.Split(',', StringSplitOptions.TrimEntries) is not [var type, var assembly, ..] || type.Contains('['))
+        {
+            return typeName;
+        }
+
+        // A pasted file has no project, so nobody knows what its assembly is called.
+        var own = Array.Find(Assemblies, known => NameOf(known) == assembly)
+            ?? (Assemblies is [var only] && NameOf(only) == "Program" ? only : null);
+        return own?.GetType(type) is null ? typeName : $"{type}, {own.GetName().Name}";
+    }
+
+    private static bool NamesMembersByAddress(byte[] image)
+    {
+        using var file = new PEReader(new MemoryStream(image));
+        var metadata = file.GetMetadataReader();
+        return metadata.MemberReferences.Select(metadata.GetMemberReference).Any(member =>
+            member.Parent.Kind == HandleKind.TypeReference
+            && (metadata.GetString(metadata.GetTypeReference((TypeReferenceHandle)member.Parent).Name), metadata.GetString(member.Name))
+                is ("Cluster", "Join" or "JoinAsync" or "JoinSeedNodes" or "JoinSeedNodesAsync") or ("ClusterClient", _));
+    }
+
+    private Type? FindDescription()
+    {
+        var found = Assemblies.Where(assembly => assembly.GetReferencedAssemblies().Any(name => name.Name == "ActorLab.Agent"))
+            .SelectMany(assembly => assembly.GetTypes()).Where(type => !type.IsAbstract && type.IsSubclassOf(typeof(ClusterApp))).ToList();
+        return found.Count < 2
+            ? found.FirstOrDefault()
+            : throw new BadInput($"The page runs one description: make all but one of {string.Join(", ", found.Select(type => type.Name))} abstract.");
+    }
+
+    private AppManifest ReadManifest()
+    {
+        AppManifest manifest;
+        try
+        {
+            new StaticFields().Enter();
+            CodeGuard.BeginMoment(EventLoop.Current.Now);
+            manifest = CreateDescription().ToManifest();
+        }
+        catch (Exception error) when (error is TargetInvocationException or MissingMethodException)
+        {
+            throw new BadInput($"The description {_description!.Name} cannot be created: {error.GetBaseException().Message}");
+        }
+
+        var lacking = manifest switch
+        {
+            { NeedsPostgres: true } => "PostgreSQL",
+            { Redis: not RedisUse.None } => "Redis",
+            { Services: [var host, ..] } => $"the service {host}",
+            _ => null,
+        };
+        return lacking is null
+            ? manifest
+            : throw new BadInput($"The description needs {lacking}, which the tab does not have: lab simulate --app runs it.");
+    }
+
+    private IEnumerable<NodeStart> NodesOf(ProgramManifest group)
+    {
+        var name = Path.GetFileNameWithoutExtension(group.Path);
+        var program = Array.Find(Assemblies, assembly => NameOf(assembly) == name && assembly.EntryPoint is not null)
+            ?? throw new BadInput($"The description names {SafeText.Shorten(name, 60)}, which is not a program among these files.");
+        return Enumerable.Repeat(new NodeStart(program, group), Math.Clamp(group.Count, 0, 1_000));
+    }
+
+    /// <summary>What calls itself a client or a front end starts last.</summary>
+    private List<NodeStart> NodesWithoutDescription() =>
+    [
+        .. Assemblies.Where(assembly => assembly.EntryPoint is not null)
+            .OrderBy(assembly => NameOf(assembly).ToLowerInvariant() is var name && (name.Contains("client") || name.Contains("front")))
+            .Select(assembly => new NodeStart(assembly, LaunchSettings.Of(assembly))),
+    ];
+}

@@ -1,0 +1,223 @@
+using System.Diagnostics;
+using System.Reflection;
+using ActorLab.Core;
+using ActorLab.Seeded;
+using Akka.Actor;
+using Akka.Actor.Setup;
+using Akka.Configuration;
+
+namespace ActorLab.BrowserPrograms;
+
+/// <summary>One process of a reader's program, with its own static fields, environment, folder and console.</summary>
+internal sealed class ProgramProcess
+{
+    private static ProgramProcess? _entered;
+
+    private readonly LiveCluster _cluster;
+    private readonly RunningNode _node;
+    private readonly LoadedProgram _program;
+    private readonly SystemSettings _settings;
+    private readonly OwnLog _log;
+    private readonly StaticFields _statics = new();
+
+    /// <summary>Ends when the process does, if that is before its <c>Main</c> returns.</summary>
+    private readonly TaskCompletionSource _exit = new();
+
+    /// <summary>The actor systems that Akka is starting, each with the settings that the program gave it.</summary>
+    private readonly Stack<(RunningNode Node, Config Own)> _starting = new();
+
+    /// <summary>Those that shut down when the process exits.</summary>
+    private readonly List<ActorSystem> _withExitHooks = [];
+
+    public ProgramProcess(LiveCluster cluster, RunningNode node, LoadedProgram program, NodeStart start, SystemSettings settings, OwnLog log)
+    {
+        _cluster = cluster;
+        _node = node;
+        _program = program;
+        _settings = settings;
+        _log = log;
+        Start = start;
+        Agent = new TabAgent(node, start, program);
+        Variables = new(start.Manifest.Environment) { ["ACTORLAB_NODE"] = Name, ["TMPDIR"] = $"{Folder}/tmp" };
+        node.Process.Entered = Enter;
+    }
+
+    /// <summary>The one whose code is running; null for the lab's own work.</summary>
+    public static ProgramProcess? Current => _entered?._cluster.Loop == EventLoop.Current ? _entered : null;
+
+    public string Name => _node.Name;
+
+    public NodeStart Start { get; }
+
+    public TabAgent Agent { get; }
+
+    public string Folder => NodeFolder.Of(Name);
+
+    public Dictionary<string, string> Variables { get; }
+
+    public ProgramInput Input { get; } = new();
+
+    public OwnLog Log => _log;
+
+    /// <summary>Its actor systems, each with the node that shows it.</summary>
+    public List<(RunningNode Node, ExtendedActorSystem System)> Systems { get; } = [];
+
+    public bool HasEnded => _node.Process.IsDead;
+
+    public bool IsReading => Input.IsAwaited && !HasEnded;
+
+    public int ExitCode { get; private set; }
+
+    /// <summary>What its <c>Main</c> has thrown, as a sentence; null if nothing.</summary>
+    public string? Crash { get; private set; }
+
+    /// <summary>From now on, the work of this owner belongs to no process of the program.</summary>
+    public static void RunOutside(LoopProcess owner)
+    {
+        var statics = new StaticFields();
+        owner.Entered = () =>
+        {
+            _entered = null;
+            statics.Enter();
+        };
+        owner.Entered();
+    }
+
+    /// <summary>Akka's threads are in the background, so the process ends when its <c>Main</c> does.</summary>
+    public async Task Run()
+    {
+        NodeFolder.Fill(Name, Start.Program, _program.Assemblies);
+        await Task.WhenAny(RunMain(), _exit.Task).ConfigureAwait(false);
+        _log.Flush(Name);
+    }
+
+    /// <summary>Ends the process at once, and leaves the running step by an exception.</summary>
+    public void Exit(int code)
+    {
+        ExitCode = code;
+        _log.Flush(Name);
+        _cluster.End(_node, isOrderly: true);
+        throw new OperationCanceledException($"{Name} has exited.");
+    }
+
+    public Task<string?> NextLine()
+    {
+        _log.Flush(Name);
+        return Input.NextLine();
+    }
+
+    public void Type(string line)
+    {
+        _log.Add(Name, "info", $"> {line}");
+        _cluster.Loop.Post(_node.Process, new Action(() => Input.Add(line)));
+    }
+
+    /// <summary>Called before Akka starts an actor system. A second one with remoting becomes a node of its own on the stage.</summary>
+    /// <returns>The settings that it gets.</returns>
+    public Config BeginSystem(string name, Config given, ActorSystemSetup setup)
+    {
+        var own = _settings.WithReaders(Name, given);
+        var provider = SystemSettings.ProviderOf(own, setup);
+        var node = _node;
+        if (provider is ProviderSelection.Cluster or ProviderSelection.Remote && HasLiveRemoting())
+        {
+            node = _cluster.AddGuest(_node);
+            node.IsStandalone = provider is not ProviderSelection.Cluster;
+            node.Process.Entered = Enter;
+        }
+
+        _starting.Push((node, own));
+        _cluster.Loop.Process = node.Process; // the plugins take the running process for theirs
+        return _settings.For(node, Start, name, provider, own);
+    }
+
+    /// <summary>Called when Akka has started the actor system, before the program gets it.</summary>
+    public void EndSystem(ExtendedActorSystem system)
+    {
+        var (node, own) = _starting.Pop();
+        if (node.System is null || node.System.WhenTerminated.IsCompleted || system.Provider is Akka.Remote.IRemoteActorRefProvider)
+        {
+            node.Attach(system, _cluster.Judges, _settings.Size);
+        }
+
+        if (_node.System == system)
+        {
+            Agent.Adopt(system);
+        }
+
+        Systems.RemoveAll(earlier => earlier.System.WhenTerminated.IsCompleted);
+        Systems.Add((node, system));
+        Agent.Watch.FollowFailuresAndClaims(system);
+        _log.Watch(system, node.Name, LoggerOverrides.ShownLevel(own));
+        FollowShutdown(node, system, own.GetConfig("akka.coordinated-shutdown") ?? Config.Empty);
+        _cluster.Loop.Process = _node.Process;
+    }
+
+    private void Enter()
+    {
+        _entered = this;
+        _statics.Enter();
+    }
+
+    private bool HasLiveRemoting() =>
+        _node.System is { Provider: Akka.Remote.IRemoteActorRefProvider, WhenTerminated.IsCompleted: false } || _starting.Count > 0;
+
+    /// <summary>Akka's own ways to tie an actor system to its process are off, because they would act on the whole tab.</summary>
+    private void FollowShutdown(RunningNode node, ActorSystem system, Config shutdown)
+    {
+        if (shutdown.GetBoolean("run-by-clr-shutdown-hook", true))
+        {
+            _withExitHooks.Add(system);
+        }
+
+        if (shutdown.GetBoolean("exit-clr", false))
+        {
+            system.WhenTerminated.ContinueWith(_ => _exit.TrySetResult(), TaskScheduler.Default);
+        }
+        else if (node != _node)
+        {
+            system.WhenTerminated.ContinueWith(_ => _cluster.End(node, isOrderly: true), TaskScheduler.Default);
+        }
+
+        // A program without a host does not notice the signal to stop. Its process exits, which shuts its actor systems down.
+        _node.Stop ??= () => RunExitHooks().ContinueWith(_ => _exit.TrySetResult(), TaskScheduler.Default);
+    }
+
+    private Task RunExitHooks() => Task.WhenAll(_withExitHooks.Where(system => !system.WhenTerminated.IsCompleted).ToList()
+        .Select(system => CoordinatedShutdown.Get(system).Run(CoordinatedShutdown.ClrExitReason.Instance)));
+
+    private async Task RunMain()
+    {
+        var main = Start.Program.EntryPoint!;
+        try
+        {
+            object[] arguments = main.GetParameters().Length == 0 ? [] : [Start.Manifest.Arguments.ToArray()];
+            var result = main.Invoke(null, BindingFlags.DoNotWrapExceptions, null, arguments, null);
+            await (result as Task ?? Task.CompletedTask).ConfigureAwait(false);
+            ExitCode = result switch { Task<int> task => task.Result, int code => code, _ => 0 };
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            if (!HasEnded && error.GetBaseException() is not CodeHalted)
+            {
+                Crash = SentenceOf(error.GetBaseException());
+                _log.Add(Name, "error", Crash);
+            }
+
+            return;
+        }
+
+        await RunExitHooks().ConfigureAwait(false);
+    }
+
+    private string SentenceOf(Exception error)
+    {
+        var method = new StackTrace(error).GetFrames().Select(frame => frame.GetMethod())
+            .FirstOrDefault(frame => _program.Assemblies.Contains(frame?.DeclaringType?.Assembly));
+
+        // The compiler names the class of an async method <Name>d__1, and a lambda <Name>b__1.
+        var name = method?.Name == "MoveNext" ? method.DeclaringType!.Name : method?.Name;
+        var place = name is null ? "" : $" in {name.TrimStart('<').Split('>')[0]}";
+        return $"{Name} threw {error.GetType().Name}{place}: {SafeText.Shorten(error.Message, 300).TrimEnd('.')}.";
+    }
+}

@@ -1,0 +1,48 @@
+using ActorLab.Agent;
+using Akka.Actor;
+using Microsoft.Extensions.Hosting;
+
+namespace ActorLab.BrowserPrograms;
+
+/// <summary>The agent of a process in the tab. It runs the description's operations and claims. The page itself applies the faults.</summary>
+internal sealed class TabAgent(RunningNode node, NodeStart start, LoadedProgram program)
+    : NodeAgent(ConfigOf(node.Name, start, program), new LabStores(NodeFolder.Of(node.Name), node.Name))
+{
+    /// <summary>Until its actor system exists, it may still get one with a cluster.</summary>
+    public override bool HasCluster => System is null || System.Settings.HasCluster;
+
+    public OperationRunner Operations => field ??= new OperationRunner(this);
+
+    /// <summary>Takes the actor system on which operations run.</summary>
+    public void Adopt(ExtendedActorSystem system)
+    {
+        System = system;
+        Cluster = node.Membership!;
+    }
+
+    public override ClusterApp LoadDescription() => program.CreateDescription();
+
+    public override string NameOf(Address address) => node.Process.Network.NameOf(address);
+
+    public override void OnHostBuilt(IServiceProvider services, Func<bool> isStarted)
+    {
+        base.OnHostBuilt(services, isStarted);
+        node.Stop = ((IHostApplicationLifetime)services.GetService(typeof(IHostApplicationLifetime))!).StopApplication;
+    }
+
+    private static AgentConfig ConfigOf(string name, NodeStart start, LoadedProgram program) => new()
+    {
+        Node = name,
+        Incarnation = 1,
+        Ports = NodeAddresses.Ports,
+        Size = program.Nodes.Count,
+        HasCluster = false, // a program without one is not refused here
+        HasClaims = start.Manifest.HasClients && program.Manifest?.Demands.Claims.Length > 0,
+        Folder = NodeFolder.Of(name),
+        Faults = new AgentFaults(Version: 0, Mute: [], Deaf: [], Rules: [], Journal: null),
+        ControlPort = 0,
+        HttpPort = 0,
+        TokenFile = "",
+        ParentPid = 0,
+    };
+}

@@ -1,0 +1,142 @@
+using ActorLab.Agent;
+using ActorLab.Applications;
+using ActorLab.Core;
+using ActorLab.Inspection;
+using ActorLab.Lab;
+
+namespace ActorLab.BrowserPrograms;
+
+/// <summary>One run of a reader's program: its processes, its output, and its checks.</summary>
+internal sealed class ProgramRun : IApplicationRun
+{
+    private const string NoFailures = "No Failures";
+
+    /// <summary>Somebody who starts a server and then its client takes a moment between the two.</summary>
+    private static readonly TimeSpan BetweenPrograms = TimeSpan.FromSeconds(1);
+
+    private readonly LiveCluster _cluster;
+    private readonly LoadedProgram _program;
+    private readonly OwnActors _actors;
+    private readonly SystemSettings _settings;
+
+    /// <summary>The newest of each node that has a process of its own.</summary>
+    private readonly OrderedDictionary<string, ProgramProcess> _processes = [];
+
+    private RunFinding? _crash;
+
+    public ProgramRun(LiveCluster cluster, LoadedProgram program)
+    {
+        _cluster = cluster;
+        _program = program;
+        _actors = new OwnActors(program.Assemblies);
+        _settings = new SystemSettings(cluster, program);
+        NodeFolder.EraseAll();
+        ProgramProcess.RunOutside(cluster.Loop.Driver);
+
+        // A reader's application may have other clients, other stores, and replicas that lag.
+        Users = new AppWatch(cluster.Judges, startsEmpty: false, RecoveryTime.Min);
+        Clients = program.Manifest is null ? null : new DescribedClients(cluster, program, Users, ProcessOf, () => _crash);
+    }
+
+    public int FirstNodes => _program.Nodes.Count;
+
+    public AppWatch Users { get; }
+
+    /// <summary>Null without a description.</summary>
+    public DescribedClients? Clients { get; }
+
+    public OwnLog Log => _actors.Log;
+
+    public bool HasClients => Clients is { HasWorkloads: true };
+
+    public IEnumerable<ProgramProcess> Processes => _processes.Values;
+
+    /// <summary>A node that a fault has ended can be started again, so the run ends only when the program has ended by itself.</summary>
+    public string? Ending
+    {
+        get
+        {
+            if (_cluster.HasInjected || !_processes.Values.All(process => process.HasEnded))
+            {
+                return Clients?.Failure;
+            }
+
+            var last = _processes.Values.FirstOrDefault(process => process.Crash is not null) ?? _processes.GetAt(0).Value;
+            return last.Crash is { } crash ? $"The program has crashed: {crash}" : $"The program has ended, with exit code {last.ExitCode}.";
+        }
+    }
+
+    private bool HasCluster => _cluster.Nodes.Any(node => node.Membership is not null) || _settings.HasLabAddresses;
+
+    public Func<Task> Prepare(RunningNode node)
+    {
+        var place = _cluster.Nodes.Index().First(other => other.Item == node).Index;
+        var start = _program.Nodes[Math.Min(place, _program.Nodes.Count - 1)];
+        var waits = _program.Manifest is null && place < _program.Nodes.Count && !_processes.ContainsKey(node.Name);
+        var process = new ProgramProcess(_cluster, node, _program, start, _settings, Log);
+        _processes[node.Name] = process;
+        node.IsStandalone = !_settings.HasLabAddresses;
+        return async () =>
+        {
+            await Task.Delay(waits ? place * BetweenPrograms : TimeSpan.Zero).ConfigureAwait(false);
+            await process.Run().ConfigureAwait(false);
+            if (process.Crash is { } crash)
+            {
+                _crash ??= new RunFinding(AppJudges.KeepRunning, Basis.Nodes, RunVerdict.Broken, crash) { At = Reported.Now };
+            }
+        };
+    }
+
+    public AkkaFrame Look(AkkaFrame frame, List<RunningNode> living)
+    {
+        var systems = _processes.Values.SelectMany(process => process.Systems).Where(pair => living.Contains(pair.Node));
+        string[] reading = [.. _processes.Values.Where(process => process.IsReading).Select(process => process.Name)];
+        return frame with
+        {
+            Values = [.. systems.SelectMany(pair => _actors.On(pair.Node.Name, pair.System))],
+            OwnLog = Log.Lines,
+            Explanation = frame.Explanation.Length > 0 ? frame.Explanation : [new(AkkaTopic.Calm, [], Explain(living, reading))],
+            Program = new ProgramFrame([.. _settings.Replaced], reading, Clients?.Phase ?? ClientsPhase.None),
+        };
+    }
+
+    public LiveVerdict[] Verdicts(long now)
+    {
+        var ofNodes = _cluster.Judges.JudgeCluster(now).Where(finding => finding.Name != SingleInstanceJudge.Name);
+        var failures = ofNodes.Append(_crash).OfType<RunFinding>().Where(finding => finding.Verdict == RunVerdict.Broken).ToList();
+        var claims = _cluster.Judges.JudgeClaims(_program.Manifest?.Demands.Claims ?? []);
+        List<LiveVerdict> verdicts = [.. failures.Concat(claims).Select(finding => finding.ToVerdict(now))];
+
+        // The checks of members and instances would be wrong about a program that forms several clusters.
+        var isOneCluster = HasCluster && _cluster.Nodes.Select(node => node.Membership?.System.Name).OfType<string>().Distinct().Count() < 2;
+        var watched = WatchedOrders.Verdicts(Users, _program.Manifest?.Workloads ?? [], now, "client finish ends the run, and judges it")
+            .Where(verdict => verdict.Name switch
+            {
+                SingleInstanceJudge.Name or WholeCluster.Name => isOneCluster,
+                LastingOutages.Name => HasClients && HasCluster,
+                _ => true,
+            });
+        verdicts.AddRange(watched);
+        if (failures.Count == 0)
+        {
+            // To have seen nothing wrong is no evidence that the program is right.
+            verdicts.Add(new LiveVerdict(
+                NoFailures, "No process crashes, no actor fails again and again, and every message can be serialized.",
+                RunVerdict.NotReached, 0, "None was seen so far."));
+        }
+
+        return Clients?.Revise(verdicts, now) ?? [.. verdicts];
+    }
+
+    private static string Explain(List<RunningNode> living, string[] reading)
+    {
+        if (living.Count == 0)
+        {
+            return "No process is running.";
+        }
+
+        return reading.Length > 0 ? $"{string.Join(" and ", reading)} can take a line of input." : "The program runs without a cluster.";
+    }
+
+    private ProgramProcess? ProcessOf(string node) => _processes.GetValueOrDefault(node);
+}

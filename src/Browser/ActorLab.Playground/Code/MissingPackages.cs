@@ -1,0 +1,108 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace ActorLab.Playground;
+
+/// <summary>
+/// Puts the errors of a program down to a package that the tab lacks, if they are its fault. A package that the code does not call, such
+/// as an analyzer or the driver of a journal that the lab replaces, causes no error, so the program runs without it.
+/// </summary>
+internal static class MissingPackages
+{
+    private const string AspNet = "ASP.NET Core";
+
+    /// <summary>The compiler's errors for a namespace, a type or an extension method that it does not know.</summary>
+    private static readonly string[] OfUnknownNames = ["CS0012", "CS0103", "CS0234", "CS0246", "CS1061", "CS1069", "CS1929"];
+
+    /// <summary>The errors for a partial method that has no body, which a source generator would have written.</summary>
+    private static readonly string[] OfGenerators = ["CS8795", "CS9248"];
+
+    public static bool MayLackLibrary(List<Diagnostic> errors) => errors.Exists(error => OfUnknownNames.Contains(error.Id));
+
+    /// <param name="project">What was compiled.</param>
+    /// <param name="packages">Its own, and those of the projects that it refers to.</param>
+    /// <param name="compilation">With all libraries of the tab.</param>
+    /// <param name="errors">Of that.</param>
+    /// <returns>Null if the errors are the reader's own.</returns>
+    public static Mistake? Explain(ProgramProject project, IEnumerable<PackageUse> packages, Compilation compilation, List<Diagnostic> errors)
+    {
+        var lacking = packages.Where(package => !ProgramLibraries.Has(package.Name)).ToList();
+        var culprit = errors.Select(error => CulpritOf(error, lacking, compilation)).FirstOrDefault(found => found is not null);
+        if (culprit is null)
+        {
+            return null;
+        }
+
+        var name = IsOfAspNet(culprit.Name) ? AspNet : culprit.Name;
+        var hasCluster = compilation.SyntaxTrees.Any(tree => $"{tree}".Contains("Akka.Cluster", StringComparison.Ordinal));
+        var isFile = ProjectFile.IsSource(project.Path);
+        var command = hasCluster ? $"lab up --app {project.Path}" : $"dotnet run {(isFile ? "" : "--project ")}{project.Path}";
+        return Mistake.At(culprit.File, culprit.Line, $"Line {culprit.Line} of {culprit.File} needs {name}, which the tab does not have: "
+            + $"{command} runs the program on processes.");
+    }
+
+    private static bool IsOfAspNet(string name) =>
+        name.StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal) || name == "Microsoft.NET.Sdk.Web";
+
+    private static PackageUse? CulpritOf(Diagnostic error, List<PackageUse> lacking, Compilation compilation)
+    {
+        if (error.Location.SourceTree?.GetRoot().FindToken(error.Location.SourceSpan.Start).Parent is not { } node)
+        {
+            return null;
+        }
+
+        var place = Mistake.Of(error);
+        if (OfGenerators.Contains(error.Id))
+        {
+            return node.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.AttributeLists is [{ Attributes: [var attribute, ..] }, ..]
+                ? new PackageUse($"the source generator of [{attribute.Name}]", place.File, place.Line)
+                : null;
+        }
+
+        if (!OfUnknownNames.Contains(error.Id))
+        {
+            return null;
+        }
+
+        if (node.FirstAncestorOrSelf<UsingDirectiveSyntax>() is { Name: { } imported })
+        {
+            return Declaring($"{imported}", lacking)
+                ?? (IsMisspelt(node, compilation) ? null : new PackageUse($"{imported}", place.File, place.Line));
+        }
+
+        if ($"{node}" is "WebApplication" or "WebHost" or "ConfigureWebHostDefaults")
+        {
+            return lacking.Find(package => IsOfAspNet(package.Name)) ?? new PackageUse(AspNet, place.File, place.Line);
+        }
+
+        // A package's extension methods often lie in a namespace that is there without it, such as AddRedis or WriteTo.Seq.
+        return error.Id is "CS1061" ? lacking.Find(package => $"{node}".Contains(package.Name.Split('.')[^1], StringComparison.Ordinal)) : null;
+    }
+
+    /// <summary>Of the packages that begin like the namespace, the one that has most parts in common with it.</summary>
+    private static PackageUse? Declaring(string imported, List<PackageUse> lacking)
+    {
+        if (IsOfAspNet(imported))
+        {
+            return lacking.Find(package => IsOfAspNet(package.Name));
+        }
+
+        return lacking.Where(package => $"{imported}.".StartsWith($"{package.Name}.", StringComparison.OrdinalIgnoreCase)
+            || package.Name.StartsWith($"{imported}.", StringComparison.OrdinalIgnoreCase)).MaxBy(package => package.Name.Length);
+    }
+
+    /// <summary>Whether a namespace that exists is a slip of the keyboard away from the unknown part of a directive.</summary>
+    private static bool IsMisspelt(SyntaxNode unknown, Compilation compilation)
+    {
+        var parent = compilation.GlobalNamespace;
+        if (unknown.Parent is QualifiedNameSyntax qualified && qualified.Right == unknown)
+        {
+            var model = compilation.GetSemanticModel(unknown.SyntaxTree);
+            parent = model.GetSymbolInfo(qualified.Left).Symbol as INamespaceSymbol ?? parent;
+        }
+
+        return Suggest.Nearest($"{unknown}", parent.GetNamespaceMembers().Select(member => member.Name)) is { } near
+            && Math.Abs(near.Length - unknown.Span.Length) <= 1;
+    }
+}

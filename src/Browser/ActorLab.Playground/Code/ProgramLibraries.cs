@@ -1,0 +1,105 @@
+namespace ActorLab.Playground;
+
+/// <summary>The libraries that an Akka.NET program can use in the tab.</summary>
+internal static class ProgramLibraries
+{
+    private const string Extensions = "Microsoft.Extensions.";
+
+    private static readonly string[] OfHosts =
+    [
+        .. new[]
+        {
+            "Configuration", "Configuration.Abstractions", "Configuration.Binder", "Configuration.CommandLine",
+            "Configuration.EnvironmentVariables", "Configuration.FileExtensions", "Configuration.Json", "DependencyInjection",
+            "DependencyInjection.Abstractions", "Diagnostics.Abstractions", "FileProviders.Abstractions", "Hosting", "Hosting.Abstractions",
+            "Logging", "Logging.Abstractions", "Logging.Configuration", "Logging.Console", "Options", "Options.ConfigurationExtensions",
+            "Primitives",
+        }.Select(name => Extensions + name),
+    ];
+
+    /// <summary>Each group is given to the compiler if the source has one of its words, because opening all takes seconds.</summary>
+    private static readonly (string[] Words, string[] Libraries)[] Packages =
+    [
+        ([""], ["Akka"]),
+        (["Akka.Remote", "Akka.Cluster"], ["Akka.Remote"]),
+        (["Akka.Cluster", "Akka.DistributedData"], ["Akka.Cluster"]),
+        (["Akka.Cluster.Tools", "Akka.Cluster.Sharding", "Akka.Cluster.Hosting"], ["Akka.Cluster.Tools", "Akka.Coordination"]),
+        (["Akka.Cluster.Sharding", "Akka.Cluster.Hosting"], ["Akka.Cluster.Sharding"]),
+        (["Akka.Coordination"], ["Akka.Coordination"]),
+        (["Akka.DistributedData", "Akka.Cluster.Hosting"], ["Akka.DistributedData"]),
+        (["Akka.Discovery"], ["Akka.Discovery"]),
+        (["Akka.Persistence"], ["Akka.Persistence"]),
+        (["Akka.Persistence.Query"], ["Akka.Persistence.Query"]),
+        (["Akka.Persistence.Sql"], ["Akka.Persistence.Sql", "Akka.Persistence.Sql.Hosting", "Akka.Persistence.Query", "linq2db"]),
+        (["Akka.Streams", "Akka.Persistence.Query"], ["Akka.Streams", "Reactive.Streams"]),
+        (["Akka.DependencyInjection", "Hosting"], ["Akka.DependencyInjection"]),
+        (["Hosting"], ["Akka.Hosting"]),
+        (["Akka.Remote.Hosting", "Akka.Cluster.Hosting"], ["Akka.Remote.Hosting"]),
+        (["Akka.Cluster.Hosting"], ["Akka.Cluster.Hosting"]),
+        (["Akka.Persistence.Hosting", "Akka.Persistence.Sql", "Akka.Cluster.Hosting"], ["Akka.Persistence.Hosting"]),
+        (["Microsoft.Extensions", "Hosting"], OfHosts),
+        (["HealthCheck", "Akka.Persistence.Sql"],
+            [$"{Extensions}Diagnostics.HealthChecks", $"{Extensions}Diagnostics.HealthChecks.Abstractions"]),
+        (["UserSecrets"], [$"{Extensions}Configuration.UserSecrets"]),
+        (["AddDebug"], [$"{Extensions}Logging.Debug"]),
+        (["FileProvider"], [$"{Extensions}FileProviders.Physical"]),
+        (["Serilog"], ["Serilog", "Serilog.Sinks.Console", "Serilog.Extensions.Logging", "Serilog.Extensions.Hosting"]),
+        (["Serilog"], ["Akka.Logger.Serilog"]),
+        (["Hyperion"], ["Akka.Serialization.Hyperion", "Hyperion"]),
+        (["Newtonsoft"], ["Newtonsoft.Json"]),
+        (["Google.Protobuf"], ["Google.Protobuf"]),
+        (["System.Configuration", "ConfigurationSection"], ["System.Configuration.ConfigurationManager"]),
+        (["ActorLab.Agent"], ["ActorLab.Agent"]),
+    ];
+
+    private static readonly (string[] Words, string[] Libraries)[] Framework =
+    [
+        ([""],
+        [
+            "System.Private.CoreLib", "System.Runtime", "netstandard", "System.Collections", "System.Collections.Concurrent",
+            "System.Collections.Immutable", "System.ComponentModel", "System.Console", "System.Linq", "System.Linq.Expressions",
+            "System.Memory", "System.Private.Uri", "System.Threading",
+        ]),
+        (["System.Text.Json", "ActorLab.Agent"], ["System.Text.Json"]),
+        (["Regex"], ["System.Text.RegularExpressions"]),
+        (["Channel"], ["System.Threading.Channels"]),
+        (["Http"], ["System.Net.Http", "System.Net.Http.Json", "System.Net.Primitives"]),
+        (["System.Net"], ["System.Net.Primitives", "System.Net.NameResolution", "System.Net.Sockets", "System.Net.NetworkInformation"]),
+        (["System.Xml"], ["System.Private.Xml", "System.Private.Xml.Linq", "System.Xml.ReaderWriter", "System.Xml.XDocument"]),
+        (["System.Diagnostics"], ["System.Diagnostics.DiagnosticSource", "System.Diagnostics.Process", "System.Diagnostics.TraceSource"]),
+        (["System.ComponentModel", "System.Timers"],
+            ["System.ComponentModel.Annotations", "System.ComponentModel.Primitives", "System.ComponentModel.TypeConverter"]),
+        (["System.Collections.Specialized", "System.Configuration"], ["System.Collections.Specialized", "System.Collections.NonGeneric"]),
+        (["Observable", "INotify"], ["System.ObjectModel"]),
+        (["Cryptography"], ["System.Security.Cryptography"]),
+        (["Numerics"], ["System.Runtime.Numerics"]),
+        (["Parallel"], ["System.Threading.Tasks.Parallel", "System.Linq.Parallel"]),
+        (["AsyncEnumerable"], ["System.Linq.AsyncEnumerable"]),
+        (["Dataflow"], ["System.Threading.Tasks.Dataflow"]),
+        (["Queryable"], ["System.Linq.Queryable"]),
+        (["dynamic "], ["Microsoft.CSharp"]),
+        (["Compression"], ["System.IO.Compression"]),
+        (["FileSystemWatcher"], ["System.IO.FileSystem.Watcher", "System.ComponentModel.Primitives"]),
+        (["System.Data"], ["System.Data.Common"]),
+        (["System.Drawing"], ["System.Drawing.Primitives"]),
+        (["System.Runtime.Serialization"], ["System.Runtime.Serialization.Primitives", "System.Runtime.Serialization.Formatters"]),
+        (["InteropServices"], ["System.Runtime.InteropServices"]),
+    ];
+
+    /// <summary>The assemblies of packages that a program can refer to. The site puts them into a pack.</summary>
+    public static string[] OfPackages { get; } = [.. Packages.SelectMany(group => group.Libraries).Distinct()];
+
+    /// <summary>All that the compiler can be given.</summary>
+    public static string[] All { get; } = [.. Framework.SelectMany(group => group.Libraries).Union(OfPackages)];
+
+    /// <summary>The libraries that a source names. It may need others too, which the compiler's errors then show.</summary>
+    public static string[] NamedIn(string source) =>
+    [
+        .. Framework.Concat(Packages).Where(group => group.Words.Any(word => source.Contains(word, StringComparison.Ordinal)))
+            .SelectMany(group => group.Libraries).Distinct(),
+    ];
+
+    /// <summary>Most packages have the name of their assembly.</summary>
+    public static bool Has(string package) => All.Contains(package, StringComparer.OrdinalIgnoreCase)
+        || package is "Serilog.Sinks.ColoredConsole" or "NETStandard.Library";
+}
