@@ -1,5 +1,4 @@
 // <akka-code> is the source of the cluster's actors. It compiles the reader's version, and downloads it as a project.
-import { openSheet } from "../base/dialogs.js";
 import { button, download, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { openApplications } from "./akka-applications.js";
@@ -11,13 +10,6 @@ import { loadSettings } from "./site.js";
 /** @typedef {{replay: () => Promise<boolean>, setup: () => import("./types.js").Setup | undefined}} Player */
 
 export const BANK = { kind: "actors", name: "bank" };
-
-const MAX_FILES = 50;
-const FILE_RULE = `An application has at most ${MAX_FILES} files, each with a name of its own such as Greeter.cs, and no folders.`;
-
-/** @param {string[]} names They come from links too, and become paths in the download. */
-const areFileNames = names => names.length <= MAX_FILES && names.every(name => /^\w[\w.-]{0,60}\.cs$/.test(name))
-  && new Set(names.map(name => name.toLowerCase())).size === names.length;
 
 export class AkkaCode extends CodePanel {
   #runs = 0;
@@ -32,14 +24,7 @@ export class AkkaCode extends CodePanel {
     super(backend, ["exhibits", "akka-modules"]);
     this.#backend = backend;
     this.#player = player;
-    this.append(make("div", { class: "buttons" }, button("Examples…", openApplications), button("Add a file…", () => this.#askForFile()),
-      button("Download as a project", () => this.#download())));
-  }
-
-  /** @param {import("./work.js").Work} work */
-  setWork(work) {
-    if (!areFileNames(Object.keys(work.edits))) throw new Error(FILE_RULE);
-    super.setWork(work);
+    this.append(make("div", { class: "buttons" }, button("Examples…", openApplications), button("Download as a project", () => this.#download())));
   }
 
   /** Run repeats all of the open run, so that must not grow while the reader types. */
@@ -86,23 +71,6 @@ export class AkkaCode extends CodePanel {
     if (!this.runsWhatIsShown) return "It was changed while it compiled. Press Run again.";
     if (this.backend.frame?.play?.ending) return "The run has ended early. Your text is kept.";
     return this.work?.isChanged ? "Your version runs." : "The lab's own version runs.";
-  }
-
-  #askForFile() {
-    const input = make("input", { "required": "", "placeholder": "Greeter.cs", "aria-label": "Name of the file" });
-    const refusal = make("p", { "class": "bad", "aria-live": "polite" });
-    /** @param {Event} event */
-    const submit = event => {
-      event.preventDefault();
-      const { work } = this;
-      const file = `${input.value.trim().replace(/\.cs$/, "")}.cs`;
-      if (!work || !areFileNames([...Object.keys(work.files), file])) return put(refusal, FILE_RULE);
-      sheet.close();
-      work.change(file, "using Akka.Actor;\n\nnamespace ActorLab.Bank;\n\n");
-      this.sources.add(file);
-      this.changed();
-    };
-    const sheet = openSheet("Add a file", make("form", { class: "buttons", submit }, input, make("button", { class: "primary" }, "Add")), refusal);
   }
 
   /** Like a link, it has only the settings that take effect here, so it never names the reader's real hosts or databases. */

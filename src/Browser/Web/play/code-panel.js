@@ -3,7 +3,7 @@ import { closingButton, openSheet } from "../base/dialogs.js";
 import { button, make, put, say } from "../base/dom.js";
 import { Engine } from "./engine.js";
 import { Sources } from "./sources.js";
-import { isSource } from "./work.js";
+import { arePaths, isSource, PATH_RULE } from "./work.js";
 
 /** @typedef {import("./work.js").Work} Work */
 
@@ -16,16 +16,17 @@ export class CodePanel extends HTMLElement {
   whose = make("p", { class: "whose warn strong" });
   /** @type {Sources} */
   sources = new Sources({ onChange: () => this.changed(), onRun: () => this.run() });
-  actions = make("div", { class: "buttons" }, button("Run", () => this.run(), { class: "primary", title: "Ctrl+Enter" }),
-    button("Reset…", () => this.#confirmReset()));
+  #reset = button("Reset…", () => this.#confirmReset());
+  actions = make("div", { class: "buttons" }, button("Run", () => this.run(), { class: "primary", title: "Ctrl+Enter" }), this.#reset);
   status = make("p", { class: "hint", role: "status" });
   results = make("ol", { class: "results scroll" });
   /** @type {Work | undefined} */
   work;
-  /** @type {Record<string, string>} The changed files that the engine runs. */
+  /** @type {import("./work.js").Edits} The changed files that the engine runs. */
   running = {};
   /** It never runs the reader's code, so it stays warm whatever that does. */
   #compiler;
+  #isEdited = false;
 
   /**
    * @param {import("./engine-backend.js").EngineBackend} backend
@@ -36,7 +37,8 @@ export class CodePanel extends HTMLElement {
     this.backend = backend;
     this.#compiler = new Engine(["whole", "compiler", ...libraries], () => []);
     this.className = "panel";
-    this.append(make("div", { class: "head" }, this.sources.chooser, this.actions), this.status, this.sources.place, this.results);
+    const { tools, tabs, place } = this.sources;
+    this.append(make("div", { class: "head" }, this.actions, tools), this.status, tabs.list, place, this.results);
     backend.frames.add(() => this.#sayWhoseRun());
   }
 
@@ -56,6 +58,8 @@ export class CodePanel extends HTMLElement {
   setWork(work) {
     this.work = work;
     this.running = {};
+    this.#isEdited = false;
+    this.#reset.hidden = !work.hasOriginals;
     this.sources.setWork(work);
     put(this.results);
     put(this.status);
@@ -78,26 +82,32 @@ export class CodePanel extends HTMLElement {
     return false;
   }
 
+  /** Called at the first edit of a work. A subclass can start what Run will need. */
+  warmUp() {}
+
   changed() {
+    if (!this.#isEdited) this.warmUp();
+    this.#isEdited = true;
     if (this.sources.mistakes.length === 0) put(this.results);
     this.#sayWhoseRun();
     put(this.status, "Changed. Press Run or Ctrl+Enter to try it.");
     this.#compiler.ask({ do: "use" }).catch(error => this.backend.notice.tell(error));
   }
 
-  /** @type {(work: Work) => Promise<import("./types.js").Compiled | undefined>} Nothing if it has mistakes, which are shown. */
+  /** @type {(work: Work) => Promise<import("./types.js").Compiled | undefined>} Nothing if it has errors, which are shown. */
   async compile(work) {
     const { folder: { kind, name }, edits } = work;
     if (Object.values(edits).join("").length > MAX_LETTERS) throw new Error("The page compiles at most 500,000 letters of your own.");
+    if (!arePaths(Object.keys(work.files))) throw new Error(PATH_RULE);
     put(this.status, "Compiling… The first time takes the longest.");
-    const files = Object.fromEntries(Object.entries(work.files).filter(([path]) => isSource(path)));
+    const files = Object.fromEntries(Object.entries(work.files).filter(([path]) => kind === "program" || isSource(path)));
     const originals = Object.fromEntries(Object.keys(edits).filter(isSource).map(path => [path, work.originals[path] ?? ""]));
     const { assembly, mistakes } = await this.#compiler.ask({ do: "compile", kind, files, originals }, { seconds: SECONDS_TO_COMPILE });
     if (work !== this.work) return;
     this.sources.underline(mistakes);
     put(this.results, this.sources.mistakes.map(mistake => make("li", {},
       button(`${mistake.file.split("/").pop()}:${mistake.line}`, () => this.sources.goTo(mistake)), " ",
-      make("span", { class: "bad" }, mistake.text))));
+      make("span", { class: mistake.isWarning ? "warn" : "bad" }, mistake.isWarning && "Warning: ", mistake.text))));
     put(this.status, !assembly && make("b", { class: "bad" }, "It does not compile."));
     return assembly && { kind, assembly, task: kind === "exercise" ? name : undefined };
   }

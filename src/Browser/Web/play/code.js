@@ -32,7 +32,7 @@ export class RunCode extends CodePanel {
   }
 
   introduce() {
-    if (!this.#grader.hidden) put(this.status, "The task is in README.md, in the list of files. Grade judges your solution.");
+    if (!this.#grader.hidden) put(this.status, "The task is in the tab README.md. Grade judges your solution.");
     else this.#markLines();
   }
 

@@ -4,7 +4,15 @@ import { make } from "../base/dom.js";
 /** @typedef {ReturnType<typeof JSON.parse>} Untyped Monaco's own declarations are not part of the site. */
 
 const HOCON_TOKENS = [[/"(\\.|[^"\\])*"/, "string"], [/(#|\/\/).*/, "comment"], [/[\w.-]+(?=\s*[=:{])/, "keyword"], [/[\w.-]+/, ""]];
-const LANGUAGES = new Map([["cs", "csharp"], ["hocon", "hocon"]]);
+const JSON_TOKENS = [[/"(\\.|[^"\\])*"(?=\s*:)/, "keyword"], [/"(\\.|[^"\\])*"/, "string"], [/\/\/.*/, "comment"], [/[\w.+-]+/, "number"]];
+const XML_STATES = {
+  root: [[/<!--/, "comment", "@comment"], [/<[/?]?[\w.:-]+|[/?]?>/, "keyword"], [/"[^"]*"/, "string"]],
+  comment: [[/-->/, "comment", "@pop"], [/[^-]+|-/, "comment"]],
+};
+const TOKENIZERS = { hocon: { root: HOCON_TOKENS }, json: { root: JSON_TOKENS }, xml: XML_STATES };
+const LANGUAGES = new Map(Object.entries({
+  cs: "csharp", hocon: "hocon", conf: "hocon", json: "json", xml: "xml", csproj: "xml", props: "xml", targets: "xml", config: "xml",
+}));
 
 /** @param {string} name */
 const addressOf = name => `editor/${name}`;
@@ -33,8 +41,10 @@ async function loadMonaco() {
   monaco.languages.register({ id: "csharp" });
   monaco.languages.setMonarchTokensProvider("csharp", csharp.language);
   monaco.languages.setLanguageConfiguration("csharp", csharp.conf);
-  monaco.languages.register({ id: "hocon" });
-  monaco.languages.setMonarchTokensProvider("hocon", { tokenizer: { root: HOCON_TOKENS } });
+  for (const [id, tokenizer] of Object.entries(TOKENIZERS)) {
+    monaco.languages.register({ id });
+    monaco.languages.setMonarchTokensProvider(id, { tokenizer });
+  }
   return monaco;
 }
 
@@ -66,13 +76,17 @@ export async function createEditor(place, { onChange, onRun }) {
   return {
     /** @param {string} path @param {string} text @param {boolean} readOnly */
     show(path, text, readOnly) {
-      if (!models.has(path)) models.set(path, monaco.editor.createModel(text, LANGUAGES.get(path.replace(/.*\./, "")) ?? "plaintext"));
+      const language = LANGUAGES.get(path.replace(/.*\./, "").toLowerCase()) ?? "plaintext";
+      if (!models.has(path)) models.set(path, monaco.editor.createModel(text, language));
       editor.setModel(models.get(path));
       editor.updateOptions({ readOnly });
     },
-    forget() {
-      for (const model of models.values()) model.dispose();
-      models.clear();
+    /** @param {string[]} [paths] */
+    forget(paths = [...models.keys()]) {
+      for (const path of paths) {
+        models.get(path)?.dispose();
+        models.delete(path);
+      }
     },
     isInUse: () => /** @type {boolean} */ (editor.hasTextFocus()),
     /** @param {number[]} lines In the order in which they ran. */
@@ -82,8 +96,9 @@ export async function createEditor(place, { onChange, onRun }) {
     },
     /** @param {import("./types.js").Mistake[]} mistakes Those of the file that is shown. */
     underline(mistakes) {
-      monaco.editor.setModelMarkers(editor.getModel(), "compiler", mistakes.map(({ line, column, endLine, endColumn, text }) => ({
-        startLineNumber: line, startColumn: column, endLineNumber: endLine, endColumn, message: text, severity: monaco.MarkerSeverity.Error,
+      monaco.editor.setModelMarkers(editor.getModel(), "compiler", mistakes.map(({ line, column, endLine, endColumn, text, isWarning, id }) => ({
+        startLineNumber: line, startColumn: column, endLineNumber: endLine, endColumn, message: text, code: id,
+        severity: isWarning ? monaco.MarkerSeverity.Warning : monaco.MarkerSeverity.Error,
       })));
     },
     /** @param {number} lineNumber @param {number} column */

@@ -3,6 +3,7 @@
 import { linkOfQuestion } from "./akka-questions.js";
 import { AKKA, algorithmOf, firstRunOf, index, loadJson, parse, puzzleOf } from "./site.js";
 import { disguiseOf } from "./topics.js";
+import { arePaths, PATH_RULE, withoutRemoved } from "./work.js";
 
 /** @typedef {import("./types.js").Link} Link */
 
@@ -42,7 +43,10 @@ async function inflate(letters) {
     if (size > MAX_BYTES) throw new RangeError(TOO_LARGE);
     parts.push(part.value);
   }
-  return parse(await new Blob(parts).text());
+  const json = await new Blob(parts).text();
+  const link = parse(json);
+  if (link?.edits) link.edits = JSON.parse(json).edits; // Their nulls are removed files.
+  return link;
 }
 
 /**
@@ -50,9 +54,9 @@ async function inflate(letters) {
  * @param {Link} link
  */
 function isSound({ saved, folder, edits = {}, puzzle = "" }) {
-  const hasFolder = typeof folder?.name === "string" && ["classic", "model", "own", "exercise", "actors"].includes(folder.kind);
+  const hasFolder = typeof folder?.name === "string" && ["classic", "model", "own", "exercise", "actors", "program"].includes(folder.kind);
   return (folder ? hasFolder : saved) && (!saved || typeof saved.setup?.name === "string") && typeof puzzle === "string"
-    && [...Object.values(edits), saved?.setup.hocon ?? ""].every(text => typeof text === "string");
+    && [...Object.values(withoutRemoved(edits)), saved?.setup.hocon ?? ""].every(text => typeof text === "string");
 }
 
 /**
@@ -63,6 +67,7 @@ async function unpack(letters) {
   if (letters.length > MAX_LETTERS) throw new Error(TOO_LARGE);
   const link = await inflate(letters).catch(error => Promise.reject(error instanceof RangeError ? error : new Error(DAMAGED)));
   if (!link || !isSound(link)) throw new Error(DAMAGED);
+  if (!arePaths(Object.keys(withoutRemoved(link.edits ?? {})))) throw new Error(PATH_RULE);
   return link;
 }
 

@@ -6,7 +6,8 @@
  *   properties?: string[], cluster?: object, answersFrom?: number}} Setup
  * @typedef {{setup: Setup, branches?: string[][], branch?: number, at?: number}} Saved A run, as links keep it.
  * @typedef {{holds?: boolean, sentence: string, way: string[], values: string[]}} Answer What the checker found.
- * @typedef {{file: string, line: number, column: number, endLine: number, endColumn: number, text: string}} Mistake
+ * @typedef {{file: string, line: number, column: number, endLine: number, endColumn: number, text: string, isWarning?: boolean,
+ *   id?: string}} Mistake
  * @typedef {{kind: string, assembly: string, task?: string}} Compiled
  *
  * @typedef {{name: string, goal: string, property: string, watched: Setup, steered?: Setup, solution?: string[], loopsTo?: number}} Puzzle
@@ -20,7 +21,7 @@
  * @typedef {{file: string, assemblies: string[]}} Pack
  * @typedef {{holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
  *   chapters: {title: string, topics: Topic[]}[], paths: Path[], featured: Record<string, Record<string, string>>,
- *   course: {lesson: string, topic: string, chapter: string}[], readings: string[], actors: {name: string}[],
+ *   course: {lesson: string, topic: string, chapter: string}[], readings: string[], actors: {name: string}[], programs?: {name: string}[],
  *   lessons: {name: string, title: string, steps: number}[], packs: Record<string, Pack>}} Index
  *   `featured` has the titles of puzzles, by topic and mutant. `readings` are the names that may follow #read/.
  * @typedef {{name: string, title: string, summary: string, lessons: string[], finale: {href: string, title: string}}} Path
@@ -34,8 +35,8 @@
  * @typedef {{name: string, title: string, summary: string, values?: Record<string, number>, settings?: string[], script?: string[],
  *   answersFrom?: number, hint?: string, fix?: {file: string, wrong: string, right: string}}} Application
  *   Actors that a reader can edit. One with a script, like that of a question, is a puzzle.
- * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own, exercise or actors.
- * @typedef {{saved?: Saved, folder?: Folder, edits?: Record<string, string>, puzzle?: string, shows?: string[], valency?: boolean,
+ * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own, exercise, actors or program.
+ * @typedef {{saved?: Saved, folder?: Folder, edits?: import("./work.js").Edits, puzzle?: string, shows?: string[], valency?: boolean,
  *   hidesFigure?: boolean, showsCode?: boolean, question?: Question}} Link
  *   What an address asks for. A figure of the course `shows` the figures with these titles.
  */
