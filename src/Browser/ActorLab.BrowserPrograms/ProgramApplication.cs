@@ -53,5 +53,9 @@ internal sealed class ProgramApplication : IPageApplication
         return _program.Manifest is null ? [program] : [program, new ClientCommands(() => Run().Clients!).Palette];
     }
 
-    public JsonObject ToSpec(ClusterRun run, JsonNode request) => throw new NotSupportedException("TODO");
+    public JsonObject ToSpec(ClusterRun run, JsonNode request)
+    {
+        var played = (ProgramRun)run.Cluster.Application;
+        return ProgramSpec.Answer(run, _program, played.IsArrangedByLab ? null : played.Log, request);
+    }
 }

@@ -49,6 +49,9 @@ internal sealed class ProgramRun : IApplicationRun
 
     public bool HasClients => Clients is { HasWorkloads: true };
 
+    /// <summary>Whether each node is one process of a cluster with the lab's addresses, as in a simulation.</summary>
+    public bool IsArrangedByLab => _settings.HasLabAddresses && _cluster.Nodes.All(node => node.Host is null);
+
     public IEnumerable<ProgramProcess> Processes => _processes.Values;
 
     /// <summary>A node that a fault has ended can be started again, so the run ends only when the program has ended by itself.</summary>

@@ -45,6 +45,9 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
 
     public ClusterConsole Commands => CommandsAt(Now);
 
+    /// <summary>The nodes at the moment that is shown. To get there, they may have to run again from the start.</summary>
+    public LiveCluster Cluster => Reach(Now);
+
     public void Next()
     {
         if (Now != Branch[^1])

@@ -11,6 +11,11 @@ namespace ActorLab.BrowserPrograms;
 /// <summary>One process of a reader's program, with its own static fields, environment, folder and console.</summary>
 internal sealed class ProgramProcess
 {
+    /// <summary>In the output, a line that the reader has typed has this level, and follows the prompt.</summary>
+    public const string TypedLevel = "typed";
+
+    public const string Prompt = "> ";
+
     private static ProgramProcess? _entered;
 
     private readonly LiveCluster _cluster;
@@ -108,7 +113,7 @@ internal sealed class ProgramProcess
 
     public void Type(string line)
     {
-        _log.Add(Name, "info", $"> {line}");
+        _log.Add(Name, TypedLevel, Prompt + line);
         _cluster.Loop.Post(_node.Process, new Action(() => Input.Add(line)));
     }
 
@@ -215,9 +220,9 @@ internal sealed class ProgramProcess
         var method = new StackTrace(error).GetFrames().Select(frame => frame.GetMethod())
             .FirstOrDefault(frame => _program.Assemblies.Contains(frame?.DeclaringType?.Assembly));
 
-        // The compiler names the class of an async method <Name>d__1, and a lambda <Name>b__1.
+        // The compiler names the class of an async method <Name>d__1, a lambda <Name>b__1, and a local function <Outer>g__Name|1.
         var name = method?.Name == "MoveNext" ? method.DeclaringType!.Name : method?.Name;
-        var place = name is null ? "" : $" in {name.TrimStart('<').Split('>')[0]}";
+        var place = name is null ? "" : $" in {name.Split("g__")[^1].TrimStart('<').Split('>', '|')[0]}";
         return $"{Name} threw {error.GetType().Name}{place}: {SafeText.Shorten(error.Message, 300).TrimEnd('.')}.";
     }
 }

@@ -5,11 +5,13 @@ using System.Xml.Linq;
 namespace ActorLab.Playground;
 
 /// <summary>
-/// Reads the little of a <c>.csproj</c> and its <c>Directory.Build.props</c> that decides what is compiled. A tab has no MSBuild, so
-/// conditions, imports and targets are ignored.
+/// Reads the little of a <c>.csproj</c> and the files that it imports that decides what is compiled. A tab has no MSBuild, so
+/// conditions and targets are ignored.
 /// </summary>
 internal sealed class ProjectFile
 {
+    private const int MaxImportDepth = 3;
+
     public static readonly string[] ImplicitUsings =
         ["System", "System.Collections.Generic", "System.IO", "System.Linq", "System.Threading", "System.Threading.Tasks"];
 
@@ -19,22 +21,25 @@ internal sealed class ProjectFile
         "Microsoft.Extensions.Logging",
     ];
 
+    /// <summary>MSBuild imports the nearest of each into every project below it.</summary>
+    private static readonly string[] SharedFiles = ["Directory.Build.props", "Directory.Packages.props"];
+
     private readonly string _path;
     private readonly string _folder;
     private readonly Dictionary<string, string> _files;
 
-    /// <summary>Those of the properties file first, so that the project's own win.</summary>
+    /// <summary>Those of imported files first, so that the project's own win.</summary>
     private readonly List<(string File, XElement Element)> _elements;
 
     /// <exception cref="BadInput">It is not XML.</exception>
     public ProjectFile(string path, Dictionary<string, string> files)
     {
-        const string properties = "Directory.Build.props";
         _path = path;
         _folder = FolderOf(path);
         _files = files;
-        var nearest = files.Keys.Where(file => file == FolderOf(file) + properties && IsBelow(path, FolderOf(file))).MaxBy(file => file.Length);
-        _elements = [.. nearest is null ? [] : ElementsOf(nearest), .. ElementsOf(path)];
+        var shared = SharedFiles.Select(name =>
+            files.Keys.Where(file => file == FolderOf(file) + name && IsBelow(path, FolderOf(file))).MaxBy(file => file.Length));
+        _elements = [.. shared.OfType<string>().Append(path).SelectMany(file => WithImports(file, depth: 0))];
     }
 
     public bool IsTest => Items("PackageReference").Any(package => package.Name is "Microsoft.NET.Test.Sdk" or "xunit" or "xunit.v3");
@@ -90,7 +95,16 @@ internal sealed class ProjectFile
 
     private int LineOfSdk() => LineOf(_elements.FindLast(item => item.Element.Parent is null).Element);
 
-    private IEnumerable<(string, XElement)> ElementsOf(string path)
+    private IEnumerable<(string, XElement)> WithImports(string path, int depth)
+    {
+        var own = ElementsOf(path).ToList();
+        var imported = own.Where(item => depth < MaxImportDepth && item.Element.Name.LocalName == "Import")
+            .Select(item => Resolve($"{item.Element.Attribute("Project")?.Value}".Replace("$(MSBuildThisFileDirectory)", ""), FolderOf(path)))
+            .Where(_files.ContainsKey).Distinct().Take(MaxImportDepth);
+        return [.. imported.SelectMany(file => WithImports(file, depth + 1)), .. own];
+    }
+
+    private IEnumerable<(string File, XElement Element)> ElementsOf(string path)
     {
         try
         {
@@ -116,11 +130,11 @@ internal sealed class ProjectFile
         from name in item.Element.Attribute(attribute)?.Value.Split(';', StringSplitOptions.TrimEntries) ?? []
         select new PackageUse(name, item.File, LineOf(item.Element));
 
-    /// <summary>Turns a path that is relative to the project into one of the reader's files.</summary>
-    private string Resolve(string relative)
+    /// <summary>Turns a path that is relative to the project, or to another folder, into one of the reader's files.</summary>
+    private string Resolve(string relative, string? folder = null)
     {
         var parts = new List<string>();
-        foreach (var part in (_folder + relative).Split(['/', '\\'], StringSplitOptions.RemoveEmptyEntries).Where(part => part != "."))
+        foreach (var part in ((folder ?? _folder) + relative).Split(['/', '\\'], StringSplitOptions.RemoveEmptyEntries).Where(part => part != "."))
         {
             if (part == ".." && parts is [.., not ".."])
             {

@@ -65,6 +65,7 @@ export class AkkaStage extends HTMLElement {
     this.#cards = new Map(nodes.map(({ name }) => [name, this.#cards.get(name) ?? new NodeCard(name)]));
     for (const node of nodes) this.#cards.get(node.name)?.show(node, coordinators, valuesOn(node.name), this.followed);
     this.#cast.classList.toggle("crowded", this.isCompact || nodes.length * (parts ? LESSON_CARD : ROOMY_CARD) > width);
+    this.#scene.classList.toggle("standalone", nodes.every(node => node.isStandalone));
     this.#scene.classList.toggle("sparse", Boolean(parts));
     update(this.#cast, [sides, nodes.length], () => sides.map((names, place) => {
       const side = make("div", { "class": "side", "data-nodes": names.join() }, names.map(name => this.#cards.get(name)?.element));

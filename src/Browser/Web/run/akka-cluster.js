@@ -5,6 +5,7 @@ import { viewOf } from "../stage/view.js";
 import { openMemberMenu, openShardMenu } from "./akka-menus.js";
 import { chartsOf } from "./charts.js";
 import { FollowedEntity } from "./followed-entity.js";
+import { ProgramConsole } from "./program-console.js";
 
 export class AkkaCluster extends HTMLElement {
   #stage = new AkkaStage();
@@ -17,7 +18,7 @@ export class AkkaCluster extends HTMLElement {
     super();
     const followed = new FollowedEntity(backend, this.#stage);
     this.hidden = true;
-    this.append(this.#stage, followed.element, this.#users);
+    this.append(this.#stage, followed.element, new ProgramConsole(backend), this.#users);
     onEvent(this, "member", (name, card) => openMemberMenu(backend, name, card));
     onEvent(this, "shard", ({ region, shard }, tile) => openShardMenu(region, shard, tile, entity => followed.follow(entity)));
     backend.frames.add(() => this.#show(backend));

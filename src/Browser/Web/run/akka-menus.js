@@ -47,14 +47,14 @@ const membersOf = ({ gossip, heartbeats }) => gossip.members.length > 0 && table
 /** @type {(backend: Backend, name: string, card: Element) => void} */
 export function openMemberMenu(backend, name, card) {
   const { commands, frame } = backend;
-  const { view, life } = frame?.akka?.nodes.find(node => node.name === name) ?? {};
+  const { view, life, isStandalone } = frame?.akka?.nodes.find(node => node.name === name) ?? {};
   /** @type {(label: string, palette: string, command: string, values: import("./commands.js").Values) => unknown} */
   const action = (label, palette, command, values) =>
     commands.find(palette, command) && closingButton(label, () => commands.run(palette, command, values));
   openActorMenu(backend, `${name}/`, card, view && membersOf(view), make("div", { class: "buttons" },
     life === "running" && commands.find("actor", "hierarchy") && closingButton("Its actors…", () => openActors(backend, name)),
-    life === "running" && action("Leave", "cluster", "leave", { node: name }),
-    action("Mark as down", "cluster", "down", { node: name }),
+    life === "running" && !isStandalone && action("Leave", "cluster", "leave", { node: name }),
+    !isStandalone && action("Mark as down", "cluster", "down", { node: name }),
     life === "running" && action("Starve", "node", "starve", { nodes: name }),
     life === "running" && (!frame?.isApplication || isStarved(frame, name)) && action("Stop starving", "node", "resume", { nodes: name })));
 }

@@ -4,6 +4,7 @@ import { button, make, update } from "../base/dom.js";
 import { shorten } from "../base/words.js";
 import { operationOf } from "./operation.js";
 import { elementsOf } from "./output.js";
+import { isStandalone, openWholeOutput } from "./program-console.js";
 
 /** @typedef {import("./frames.js").AkkaLogLine} LogLine */
 
@@ -41,20 +42,22 @@ export class AkkaStory extends HTMLElement {
   }
 
   async #showWholeLog() {
+    if (this.#tabs[1].ariaCurrent === "true") return openWholeOutput(this.#backend);
     const outputs = await this.#backend.commands.read("log", "tail", { lines: MAX_LINES });
     openSheet("The whole log", make("div", { class: "output" }, outputs.flatMap(elementsOf)));
   }
 
   #show() {
     const akka = this.#backend.frame?.akka;
-    this.hidden = !akka;
-    if (!akka) return;
+    this.hidden = !akka || isStandalone(akka);
+    if (!akka || this.hidden) return;
     const { explanation, events, log, ownLog } = akka;
     const isOffered = this.#chosen && (ownLog || this.#chosen !== "Your log");
     const shown = isOffered ? this.#chosen : ownLog?.length ? "Your log" : "Events";
     const lines = shown === "Your log" && ownLog ? ownLog : log;
     this.#tabs[1].hidden = !ownLog;
-    this.#wholeLog.hidden = shown !== "Akka's log" || !this.#backend.commands.find("log", "tail");
+    const hasMore = shown === "Your log" ? akka.program : shown === "Akka's log" && this.#backend.commands.find("log", "tail");
+    this.#wholeLog.hidden = !hasMore;
     /** @type {{at: number, text?: string, kind?: string, log?: LogLine}[]} */
     const entries = shown !== "Events" ? lines.map(line => ({ at: line.at, log: line })) : events;
     update(this.#waits, explanation, () => explanation.map(sentence => make("p", {}, viewpointOf(sentence), sentence.text)));

@@ -7,6 +7,7 @@ import { openActorMenu } from "./actor-menu.js";
 import { AkkaCluster } from "./akka-cluster.js";
 import { isStarved } from "./akka-menus.js";
 import { openMessageMenu } from "./message-menu.js";
+import { isStandalone } from "./program-console.js";
 
 /** @typedef {import("./backend.js").Backend} Backend */
 
@@ -63,14 +64,14 @@ export class RunCluster extends HTMLElement {
     const who = leader ? `${leader} leads, ` : scenario?.hasLeaders ? "No leader, " : "";
     say(this.#headline, `${who}${this.#backend.nodesThatAre("running").length} of ${frame.nodes.length} ${frame.isApplication ? "running" : "up"}`);
     this.#stage.hidden = Boolean(frame.isApplication);
-    this.#add.hidden = !frame.isApplication || !commands.find("node", "add");
+    this.#add.hidden = !frame.isApplication || isStandalone(frame.akka) || !commands.find("node", "add");
     for (const action of this.#onOldest) Object.assign(action, { hidden: this.#add.hidden, disabled: !this.#oldest() });
     this.#grouping.hidden = actors.every(actor => actor.isMain);
     this.#kill.hidden = !scenario?.hasLeaders || !commands.find("node", "kill");
     this.#kill.disabled = !leader;
     this.#revive.hidden = !commands.find("node", "start");
     this.#revive.disabled = !frame.nodes.some(({ life }) => life === "down" || life === "paused");
-    this.#heal.hidden = !commands.find("partition", "heal");
+    this.#heal.hidden = (isStandalone(frame.akka) && frame.nodes.length === 1) || !commands.find("partition", "heal");
     this.#heal.disabled = frame.cuts.length === 0 && !frame.flaps;
     const starved = frame.nodes.map(node => node.name).filter(name => isStarved(frame, name));
     update(this.#rules, [frame.rules, frame.flaps, cuts, starved], () => [

@@ -62,10 +62,7 @@ internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut,
                 <NoWarn>CS7022</NoWarn>
               </PropertyGroup>
               <ItemGroup>
-                <PackageReference Include="{Xunit.Kit}" Version="{PackageVersion}" />
-                <PackageReference Include="Microsoft.NET.Test.Sdk" Version="18.11.0" />
-                <PackageReference Include="{Xunit.Package}" Version="{Xunit.PackageVersion}" />
-                <PackageReference Include="xunit.runner.visualstudio" Version="3.1.5" />{reference}
+                {string.Join("\n    ", Xunit.PackageReferences)}{reference}
               </ItemGroup>
             </Project>
 

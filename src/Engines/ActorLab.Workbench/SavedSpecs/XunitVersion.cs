@@ -13,6 +13,15 @@ internal sealed record XunitVersion(string Number, string Kit, string Package, s
     public static readonly XunitVersion Two = new("2", "ActorLab.Testing", "xunit", "2.9.3", ["Xunit", "Xunit.Abstractions"]);
     public static readonly XunitVersion Three = new("3", "ActorLab.Testing.Xunit3", "xunit.v3", "3.2.2", ["Xunit"]);
 
+    /// <summary>The items of a test project, a line each.</summary>
+    public string[] PackageReferences =>
+    [
+        $"""<PackageReference Include="{Kit}" Version="{typeof(XunitVersion).Assembly.GetName().Version!.ToString(3)}" />""",
+        """<PackageReference Include="Microsoft.NET.Test.Sdk" Version="18.11.0" />""",
+        $"""<PackageReference Include="{Package}" Version="{PackageVersion}" />""",
+        """<PackageReference Include="xunit.runner.visualstudio" Version="3.1.5" />""",
+    ];
+
     /// <param name="number">Null for the default, which is 2.</param>
     /// <exception cref="BadInput">There is no kit for it.</exception>
     public static XunitVersion Of(string? number) => number switch

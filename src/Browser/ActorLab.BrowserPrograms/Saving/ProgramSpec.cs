@@ -1,0 +1,44 @@
+using System.Text.Json.Nodes;
+using ActorLab.Lab;
+using ActorLab.Playground;
+
+namespace ActorLab.BrowserPrograms;
+
+/// <summary>
+/// Saves a run of a reader's program as a test project. A cluster is tested by <c>lab simulate</c> under the faults of the run. That
+/// takes no other program, so any other is started as a process, and must print what it printed here.
+/// </summary>
+internal static class ProgramSpec
+{
+    /// <param name="run">It is saved up to the moment that is shown.</param>
+    /// <param name="program">What ran.</param>
+    /// <param name="output">What that has printed so far; null for a cluster that the lab has arranged.</param>
+    /// <param name="request">Has the program's <c>files</c>, and <c>xunit</c>.</param>
+    public static JsonObject Answer(ClusterRun run, LoadedProgram program, OwnLog? output, JsonNode request)
+    {
+        var xunit = RunSpec.XunitIn(request);
+        var files = request.Files("files");
+        var leftOut = new List<string>();
+        var declarations = output is null
+            ? SimulatedSpec.Write(run, program, leftOut)
+            : PrintedSpec.Write(run, program, output, files, leftOut);
+
+        List<string> lines = [$"// Saved from a run in ActorLab. It needs the package {xunit.Kit} and xunit {xunit.Number}."];
+        var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => verdict.Name);
+        if (string.Join(", ", broken) is not "" and var names)
+        {
+            lines.Add($"// That run broke: {Literals.Printable(names)}.");
+            lines.Add("// The spec has its own order of messages, so see it fail before you fix the code.");
+        }
+
+        lines.AddRange(leftOut.Distinct().Select(what => $"// Left out: {Literals.Printable(what)}."));
+        var text = string.Join('\n', [.. lines, declarations, ""]);
+        var project = SpecProject.FilesOf(text, files, program, xunit);
+        return new JsonObject
+        {
+            ["name"] = SpecProject.Name,
+            ["text"] = text,
+            ["project"] = new JsonObject(project.Select(file => KeyValuePair.Create(file.Key, (JsonNode?)file.Value))),
+        };
+    }
+}

@@ -1,0 +1,89 @@
+using System.Security;
+using ActorLab.Lab;
+using ActorLab.Playground;
+
+namespace ActorLab.BrowserPrograms;
+
+/// <summary>The files of a test project around a reader's program, in which <c>dotnet test</c> runs a saved spec.</summary>
+internal static class SpecProject
+{
+    public const string Name = "SavedProgramSpec";
+
+    /// <summary>The program is in <c>src</c>. Its description moves to the test project, which has the lab's types.</summary>
+    public static Dictionary<string, string> FilesOf(string spec, Dictionary<string, string> sources, LoadedProgram program, XunitVersion xunit)
+    {
+        var projects = ProgramLayout.Of(sources);
+        var description = projects.Find(project => project.IsDescription);
+        var files = new Dictionary<string, string> { [$"{Name}.cs"] = spec };
+        foreach (var (path, text) in sources)
+        {
+            var folder = description?.Sources.Contains(path) == true ? "description" : "src";
+            files[$"{folder}/{path}"] = ProjectFile.IsSource(path) ? WithoutDirectives(text) : text;
+        }
+
+        var references = new List<string>();
+        foreach (var project in projects.Where(project => !project.IsDescription))
+        {
+            var path = ProjectFile.IsSource(project.Path) ? $"src/{project.Name}.csproj" : $"src/{project.Path}";
+            if (ProjectFile.IsSource(project.Path))
+            {
+                files[path] = ProjectOfLooseFiles(program);
+            }
+
+            references.Add($"""<ProjectReference Include="{SecurityElement.Escape(path)}" />""");
+        }
+
+        // A program may have opened its internal types to the name under which the lab builds its description.
+        files[$"{Name}.csproj"] = $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <TargetFramework>net10.0</TargetFramework>
+                <OutputType>Exe</OutputType>
+                <AssemblyName>{description?.Name ?? "Specs"}</AssemblyName>
+                <RootNamespace>Specs</RootNamespace>
+                <ImplicitUsings>enable</ImplicitUsings>
+                <Nullable>annotations</Nullable>
+                <DefaultItemExcludes>$(DefaultItemExcludes);src/**</DefaultItemExcludes>
+              </PropertyGroup>
+              <ItemGroup>
+                {string.Join("\n    ", [.. xunit.PackageReferences, .. references])}
+              </ItemGroup>
+            </Project>
+
+            """;
+        return files;
+    }
+
+    /// <summary>Only a file that is run by itself may have <c>#:</c> directives. Their lines stay, so that no line number changes.</summary>
+    private static string WithoutDirectives(string source) =>
+        string.Join('\n', source.Split('\n').Select(line => line.StartsWith("#:", StringComparison.Ordinal) ? $"// {line}" : line));
+
+    /// <summary>Pasted files need not name their packages, so these are the ones that the compiled program refers to.</summary>
+    private static string ProjectOfLooseFiles(LoadedProgram program)
+    {
+        var packages = program.Assemblies[0].GetReferencedAssemblies().Select(library => library.Name!.Split('.') switch
+        {
+            ["Akka" or "Serilog", ..] => (library.Name, library.Version!.ToString(3)),
+            ["Microsoft", "Extensions", ..] => ("Microsoft.Extensions.Hosting", Environment.Version.ToString(3)),
+            ["ActorLab", "Agent"] => ("ActorLab", SavedSpec.PackageVersion),
+            _ => default((string Name, string Version)?),
+        });
+        var references = packages.OfType<(string Name, string Version)>().Distinct().Order()
+            .Select(package => $"""<PackageReference Include="{package.Name}" Version="{package.Version}" />""");
+        return $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <TargetFramework>net10.0</TargetFramework>
+                <OutputType>Exe</OutputType>
+                <ImplicitUsings>enable</ImplicitUsings>
+                <Nullable>enable</Nullable>
+              </PropertyGroup>
+              <ItemGroup>
+                {string.Join("\n    ", references)}
+                <None Update="**" CopyToOutputDirectory="PreserveNewest" />
+              </ItemGroup>
+            </Project>
+
+            """;
+    }
+}
