@@ -63,6 +63,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
     /// <summary>Adds the packs to the site, and returns their list for the page.</summary>
     public JsonObject Add()
     {
+        var shell = DatabaseShell.From(inputs);
         var whole = FilesOf(inputs.Framework.Select(path => Path.GetFileNameWithoutExtension(path)).Concat(Engine));
         var signatures = FilesOf(Signatures);
         List<SiteFile> runtime = [.. Runtime.Select(name => new SiteFile(name, File.ReadAllBytes(Path.Combine(inputs.Native, name))))];
@@ -78,7 +79,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
         return new JsonObject(packs.Select(pack => KeyValuePair.Create(pack.Name, (JsonNode?)Add(pack.Name, pack.Files))));
 
         List<SiteFile> FilesOf(IEnumerable<string> names) =>
-            [.. names.Select(name => new SiteFile($"{name}.dll", ForBrowser(inputs, name)))];
+            [.. names.Select(name => new SiteFile($"{name}.dll", name == DatabaseShell.Name ? shell : ForBrowser(inputs, name)))];
     }
 
     /// <summary>The name of its file has a hash of what it is made from, so that no cache mixes two versions.</summary>

@@ -60,7 +60,7 @@ internal sealed class BranchRun : IApplicationRun
             return frame with { Values = [.. actors], OwnLog = _own.Log.Lines };
         }
 
-        return Setup.Lesson is null ? frame : frame with { Values = HeldValues.Of(this, living, _cluster.Database) };
+        return Setup.Lesson is null ? frame : frame with { Values = HeldValues.Of(this, living, _cluster.Stores.Database) };
     }
 
     public LiveVerdict[] Verdicts(long now) => Customers.Answers?.AddTo(Users.Verdicts(now), now) ?? Users.Verdicts(now);

@@ -33,7 +33,7 @@ internal sealed class BrowserBank(Func<LiveCluster> reach) : IBankHost
         _ = cluster.Inject(new([.. cluster.Ids.Select(node => new FaultAction.Reboot(node))]), stopped);
         if (erasesJournal)
         {
-            cluster.Database.Erase();
+            cluster.Stores.Erase();
             cluster.Application.Users.ForgetWrites();
         }
 

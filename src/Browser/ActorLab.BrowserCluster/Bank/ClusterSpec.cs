@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserCluster;
 
@@ -18,7 +19,7 @@ internal static class ClusterSpec
         {
             if (moment.Move != ClusterRun.TimePasses)
             {
-                var nodes = moment.Akka.Nodes.Select(node => new NodeId(node.Name)).ToSet();
+                var nodes = moment.Akka.Nodes.Select(node => new NodeId(node.Name)).ToSet().Add(LeaseLinks.Store);
                 var (palette, command, given) = Commands.Parse(TimedMove.Parse(moment.Move).Line, palettes, nodes);
                 if (PlayedStep.OfBankCommand(moment.Time, palette, command, given) is { } typed)
                 {

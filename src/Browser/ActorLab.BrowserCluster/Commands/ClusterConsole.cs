@@ -46,10 +46,11 @@ internal sealed class ClusterConsole
                 FaultSyntax.List.Doing(c =>
                     c.Table(["node", "process"], now.Akka.Nodes.Select(Cell[] (node) => [node.Name, node.Life.ToWord()]))),
             ]),
-            new Palette("partition", PartitionSyntax.Summary,
+            new Palette("partition", $"{PartitionSyntax.Summary} The store of the leases is called {LeaseLinks.Store}.",
             [
                 .. network.Partitions("n1|n2,n3"), network.Heal,
-                PartitionSyntax.Show.Doing(c => PartitionSyntax.ShowCuts(c, _ids, now.Faults.Cuts)),
+                PartitionSyntax.Show.Doing(c =>
+                    PartitionSyntax.ShowCuts(c, now.Faults.Cuts.Any(LeaseLinks.Has) ? _ids.Add(LeaseLinks.Store) : _ids, now.Faults.Cuts)),
             ]),
             new Palette("link", "Delay or drop the packets between nodes.",
             [
@@ -119,13 +120,15 @@ internal sealed class ClusterConsole
 
     private (Command Command, CommandContext Given) Parse(string line)
     {
-        var (palette, name, given) = Commands.Parse(line, Palettes, _ids, WhyAbsent);
+        var namesLease = Commands.WordsOf(line) is ["partition", ..] && line.Contains(LeaseLinks.Store.Name, StringComparison.Ordinal);
+        var (palette, name, given) = Commands.Parse(line, Palettes, namesLease ? _ids.Add(LeaseLinks.Store) : _ids, WhyAbsent);
         if (!_hasCluster && palette is "cluster" or "cluster-sharding")
         {
             throw new CommandFailed("This program has no cluster.");
         }
 
-        return (Palettes.Find(palette, name).Command, given);
+        var withLease = namesLease ? LeasePartitions.Find(name, _reach) : null;
+        return (withLease ?? Palettes.Find(palette, name).Command, given);
     }
 
     private static string? WhyAbsent(string palette, string command) => (palette, command) switch

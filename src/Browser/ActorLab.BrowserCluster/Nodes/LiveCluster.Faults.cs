@@ -132,8 +132,11 @@ internal sealed partial class LiveCluster : IFaultHost
         }
     }
 
+    private bool HasEnded(NodeId end) => end != LeaseLinks.Store && this[end.Name].Process.IsDead;
+
     private void Distribute()
     {
+        Stores.Leases.Cuts = InForce.Cuts;
         foreach (var node in Nodes)
         {
             var own = AgentPlan.For(node.Name, _nodes.Keys, InForce);

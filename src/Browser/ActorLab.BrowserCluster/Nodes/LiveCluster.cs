@@ -46,7 +46,7 @@ internal sealed partial class LiveCluster
 
     public LoopNetwork Network { get; } = new();
 
-    public SharedDatabase Database { get; } = new();
+    public RunStores Stores { get; } = new();
 
     public NodeJudges Judges { get; } = new();
 
@@ -98,7 +98,7 @@ internal sealed partial class LiveCluster
         _snapshots.Clear();
 
         var hasFaults = !InForce.Links.IsEmpty || !InForce.OfJournals.IsEmpty || living.Exists(node => node.IsDisturbed)
-            || InForce.Cuts.Any(cut => !this[cut.From.Name].Process.IsDead && !this[cut.To.Name].Process.IsDead);
+            || InForce.Cuts.Any(cut => !HasEnded(cut.From) && !HasEnded(cut.To));
         Judges.IsDisturbed |= hasFaults || living.Count < Nodes.Count;
         Application.Users.Look(
             frame.Now, [.. frame.Nodes.Where(node => node.Life != NodeState.Down).Select(ViewOf)], hasFaults, living.Count < Nodes.Count);
@@ -123,7 +123,7 @@ internal sealed partial class LiveCluster
 
     private RunningNode Add(string name, RunningNode? host)
     {
-        var node = new RunningNode(Loop, new NodeProcess(name, Network, Database)) { Host = host };
+        var node = new RunningNode(Loop, new NodeProcess(name, Network, Stores)) { Host = host };
         _nodes[name] = node;
         Distribute();
         return node;

@@ -3,7 +3,7 @@ using ActorLab.Agent;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>One life of a node, as the plugins see it. Akka creates those by their type names, so they look it up.</summary>
-internal sealed class NodeProcess(string name, LoopNetwork network, SharedDatabase database) : LoopProcess
+internal sealed class NodeProcess(string name, LoopNetwork network, RunStores stores) : LoopProcess
 {
     public static NodeProcess Current => (NodeProcess)EventLoop.Current.Process;
 
@@ -14,7 +14,7 @@ internal sealed class NodeProcess(string name, LoopNetwork network, SharedDataba
 
     public LoopNetwork Network => network;
 
-    public SharedDatabase Database => database;
+    public RunStores Stores => stores;
 
     public PeerLinks Links { get; } = new(name, NodeAddresses.Ports, network.IsOfNode) { LabPortOf = network.LabPortOf };
 

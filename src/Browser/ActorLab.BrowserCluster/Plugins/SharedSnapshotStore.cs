@@ -5,10 +5,10 @@ using Akka.Persistence.Snapshot;
 
 namespace ActorLab.BrowserCluster;
 
-/// <summary>Keeps snapshots beside the events. With some settings, sharding saves one and then deletes the events before it.</summary>
+/// <summary>One node's snapshot store. With some settings, sharding saves one and then deletes the events before it.</summary>
 internal sealed class SharedSnapshotStore : SnapshotStore
 {
-    private readonly SharedDatabase _database = NodeProcess.Current.Database;
+    private readonly SharedDatabase _database = NodeProcess.Current.Stores.DatabaseOf(Context.Self.Path.Name);
     private readonly ActorSystem _system = Context.System;
 
     protected override Task<SelectedSnapshot> LoadAsync(

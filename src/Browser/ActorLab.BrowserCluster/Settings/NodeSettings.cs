@@ -64,7 +64,9 @@ internal sealed class NodeSettings
             own.Add(SeedsOf(seeds));
         }
 
-        return new FlatConfig(SettingRules.OfBrowser).WithFallback(HoconSetting.ToConfig(own)).WithFallback(SettingRules.OfBank);
+        var hocon = new SettingOverrides(HoconSetting.ToConfig(own));
+        StoreOverrides.Apply(hocon, node, _ => false);
+        return new FlatConfig(SettingRules.OfBrowser).WithFallback(hocon.Result).WithFallback(SettingRules.OfBank);
     }
 
     /// <summary>Only the reader's settings that take effect on a node.</summary>

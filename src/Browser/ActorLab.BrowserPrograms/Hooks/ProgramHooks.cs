@@ -19,7 +19,10 @@ internal static class ProgramHooks
 
     /// <summary>All classes that have hooks.</summary>
     public static Type[] Owners =>
-        [typeof(LoopHooks), typeof(ProgramHooks), typeof(ProcessHooks), typeof(ConsoleHooks), typeof(HostHooks), typeof(TypeHooks)];
+    [
+        typeof(LoopHooks), typeof(ProgramHooks), typeof(ProcessHooks), typeof(ConsoleHooks), typeof(HostHooks), typeof(TypeHooks),
+        typeof(StoreHooks),
+    ];
 
     [Hook("Akka.Actor.ActorSystem", Create, "Akka", IsBefore = true)]
     public static void BeginSystem(ref string name, ref Config config, ref ActorSystemSetup setup)

@@ -65,6 +65,7 @@ internal sealed class SystemSettings(LiveCluster cluster, LoadedProgram program)
 
         hocon.Set("akka.actor.telemetry.enabled", true);
         LoggerOverrides.Apply(hocon, provider is ProviderSelection.Cluster, Say);
+        ProgramStores.Apply(hocon, node.Process, Say);
         return new FlatConfig(SettingRules.OfEverySystem).WithFallback(hocon.Result);
     }
 

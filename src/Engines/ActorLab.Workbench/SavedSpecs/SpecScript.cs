@@ -1,5 +1,6 @@
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -103,6 +104,11 @@ internal sealed class SpecScript(Set<NodeId> nodes)
                 break;
             case FaultAction.Cut(var links):
                 Cut([.. links.Where(link => nodes.Contains(link.From) && nodes.Contains(link.To))]);
+                if (links.Any(LeaseLinks.Has))
+                {
+                    LeaveOut("the cut of the leases' store, which only the playground has");
+                }
+
                 break;
             case FaultAction.Heal:
                 Cut([]);

@@ -20,6 +20,9 @@ internal sealed class SettingOverrides(Config own)
     /// <summary>JSON is HOCON.</summary>
     public void Set(string path, object? value) => _lines.Add($"{path} = {JsonSerializer.Serialize(value, AgentJson.Options)}");
 
+    /// <summary>For a text without quotes or backslashes. It needs no JSON serializer, which is slow to start in a browser.</summary>
+    public void SetText(string path, string text) => _lines.Add($"{path} = \"{text}\"");
+
     public IList<string> ListAt(string path) => own.HasPath(path) ? own.GetStringList(path) : [];
 
     /// <summary>Empty if the section has no such key, or an object under it.</summary>

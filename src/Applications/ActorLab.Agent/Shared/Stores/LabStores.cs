@@ -10,6 +10,8 @@ internal class LabStores(string folder, string node)
     /// <summary>The advice where the lab cannot replace a store.</summary>
     public const string UseOwn = "point it at a test database, and run it on processes with --journal as-configured";
 
+    public const string LocalJournal = "The journal is in each node's memory, so an entity that moves or restarts forgets its state.";
+
     private readonly Dictionary<string, LabDatabase> _databases = [];
     private readonly Lock _gate = new();
 
@@ -54,8 +56,7 @@ internal class LabStores(string folder, string node)
             KeepsJournal = config.KeepsJournal,
         };
 
-    public static void WarnOfLocalJournal() => AgentEvent.Tell(
-        AgentEventKind.Warning, "", "The journal is in each node's memory, so an entity that moves or restarts forgets its state.");
+    public static void WarnOfLocalJournal() => AgentEvent.Tell(AgentEventKind.Warning, "", LocalJournal);
 
     /// <returns>Null if this is not the connection string of one of the lab's databases.</returns>
     public LabDatabase? WithConnection(string connection)

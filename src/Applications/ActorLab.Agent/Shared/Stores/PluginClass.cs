@@ -35,11 +35,9 @@ internal sealed record PluginClass(string Name, Type? Type)
         }
     }
 
-    public static PluginClass In(Config section)
-    {
-        var name = SettingOverrides.TextAt(section, "class");
-        return new PluginClass(name.Split(',')[0].Trim(), name.Length == 0 ? null : Find(name));
-    }
+    public static PluginClass In(Config section) => Named(SettingOverrides.TextAt(section, "class"));
+
+    public static PluginClass Named(string name) => new(name.Split(',')[0].Trim(), name.Length == 0 ? null : Find(name));
 
     /// <summary>Whether a test has written it, to fail or to count, say. Replacing such a store would fail the test.</summary>
     public bool IsTestDouble(Config section)

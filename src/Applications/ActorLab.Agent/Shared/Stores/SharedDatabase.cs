@@ -15,9 +15,28 @@ internal sealed class SharedDatabase
 
     private readonly Dictionary<string, StoredActor> _actors = [];
 
+    /// <summary>The event with offset 1 comes first. A deleted one leaves null in its place.</summary>
+    private readonly List<StoredEvent?> _inOrder = [];
+
     public IReadOnlyDictionary<string, StoredActor> Actors => _actors;
 
-    public void Erase() => _actors.Clear();
+    /// <summary>The offset of the newest event; 0 if none was written.</summary>
+    public long LastOffset => _inOrder.Count;
+
+    public void Erase()
+    {
+        _actors.Clear();
+        _inOrder.Clear();
+    }
+
+    /// <summary>The events of all persistence ids after an offset, in the order in which they were written.</summary>
+    public List<StoredEvent> After(long offset)
+    {
+        lock (_actors)
+        {
+            return [.. _inOrder.Skip(int.CreateSaturating(offset)).OfType<StoredEvent>()];
+        }
+    }
 
     public StoredActor Of(string persistenceId)
     {
@@ -32,7 +51,7 @@ internal sealed class SharedDatabase
         lock (_actors)
         {
             var wanted = Of(persistenceId).Events.Where(row => row.Number >= from && row.Number <= to).Take(int.CreateSaturating(max));
-            return [.. wanted.Select(row => row.Read(system, persistenceId))];
+            return [.. wanted.Select(row => row.Read(system))];
         }
     }
 
@@ -51,7 +70,13 @@ internal sealed class SharedDatabase
                         $"The journal already has event {write.LowestSequenceNr} of {write.PersistenceId}.");
                 }
 
-                stored.Events.AddRange(rows);
+                foreach (var row in rows)
+                {
+                    var placed = row with { Offset = LastOffset + 1 };
+                    stored.Events.Add(placed);
+                    _inOrder.Add(placed);
+                }
+
                 stored.HighestNumber = write.HighestSequenceNr;
             }
         }
@@ -61,7 +86,13 @@ internal sealed class SharedDatabase
     {
         lock (_actors)
         {
-            Of(persistenceId).Events.RemoveAll(row => row.Number <= through);
+            var events = Of(persistenceId).Events;
+            foreach (var row in events.Where(row => row.Number <= through))
+            {
+                _inOrder[(int)row.Offset - 1] = null;
+            }
+
+            events.RemoveAll(row => row.Number <= through);
         }
     }
 }
@@ -77,17 +108,27 @@ internal sealed class StoredActor
     public long HighestNumber { get; set; }
 }
 
-/// <summary>It has no tags, because nothing here queries by tag.</summary>
-internal sealed record StoredEvent(long Number, string Writer, string AdapterManifest, StoredValue Value)
+internal sealed record StoredEvent(string PersistenceId, long Number, string Writer, string AdapterManifest, StoredValue Value)
 {
+    /// <summary>Its place among all events of the database, from 1.</summary>
+    public long Offset { get; init; }
+
+    public string[] Tags { get; init; } = [];
+
+    /// <summary>When it was written, in ticks of UTC.</summary>
+    public long Timestamp { get; init; }
+
     public static StoredEvent Of(ActorSystem system, IPersistentRepresentation written)
     {
-        var payload = written.Payload is Tagged tagged ? tagged.Payload : written.Payload;
-        return new StoredEvent(written.SequenceNr, written.WriterGuid, written.Manifest, StoredValue.Of(system, payload));
+        var value = StoredValue.Of(system, written.Payload is Tagged tagged ? tagged.Payload : written.Payload);
+        return new StoredEvent(written.PersistenceId, written.SequenceNr, written.WriterGuid, written.Manifest, value)
+        {
+            Tags = written.Payload is Tagged { Tags: { } tags } ? [.. tags] : [],
+            Timestamp = DateTime.UtcNow.Ticks,
+        };
     }
 
-    public Persistent Read(ActorSystem system, string persistenceId) =>
-        new(Value.Read(system), Number, persistenceId, AdapterManifest, writerGuid: Writer);
+    public Persistent Read(ActorSystem system) => new(Value.Read(system), Number, PersistenceId, AdapterManifest, writerGuid: Writer);
 }
 
 internal sealed record StoredSnapshot(SnapshotMetadata Metadata, StoredValue Value);

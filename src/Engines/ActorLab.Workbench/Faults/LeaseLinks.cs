@@ -1,0 +1,11 @@
+using ActorLab.Core;
+
+namespace ActorLab.Workbench;
+
+/// <summary>In the playground, a partition can name the store of the leases like a node. No other host has that store.</summary>
+internal static class LeaseLinks
+{
+    public static readonly NodeId Store = new("lease");
+
+    public static bool Has(Link link) => link.From == Store || link.To == Store;
+}
