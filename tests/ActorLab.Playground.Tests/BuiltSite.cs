@@ -11,8 +11,10 @@ internal static class BuiltSite
     private static readonly string Output =
         Path.GetRelativePath(Path.Combine(Repository.Root, "tests", "ActorLab.Playground.Tests"), AppContext.BaseDirectory);
 
-    private static readonly StaticSite Site =
-        SiteMaker.Make(new Inputs(Path.Combine(Repository.Root, "src", "ActorLab.Site", Output)), isPublished: false);
+    /// <summary>What the site is made from.</summary>
+    public static readonly Inputs Inputs = new(Path.Combine(Repository.Root, "src", "ActorLab.Site", Output));
+
+    private static readonly StaticSite Site = SiteMaker.Make(Inputs, isPublished: false);
 
     public static byte[] Read(string path) => Site.Read(path);
 

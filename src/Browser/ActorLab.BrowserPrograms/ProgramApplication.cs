@@ -28,7 +28,8 @@ internal sealed class ProgramApplication : IPageApplication
             ProgramProcess.Current?.Start is { } start ? [start.Program.Location, .. start.Manifest.Arguments] : null;
         Waits.NextLine = () => ProgramProcess.Current!.NextLine();
         Waits.RunningProcess = () => ProgramProcess.Current!;
-        Waits.IsInPlainHandler = () => InternalCurrentActorCellKeeper.Current is not null && TaskScheduler.Current is not ActorTaskScheduler;
+        Waits.IsInPlainHandler = () =>
+            InternalCurrentActorCellKeeper.Current is not null && TaskScheduler.Current is not ActorTaskScheduler;
         _program = new LoadedProgram(code);
     }
 

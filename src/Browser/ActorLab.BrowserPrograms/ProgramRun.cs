@@ -65,7 +65,9 @@ internal sealed class ProgramRun : IApplicationRun
             }
 
             var last = _processes.Values.FirstOrDefault(process => process.Crash is not null) ?? _processes.GetAt(0).Value;
-            return last.Crash is { } crash ? $"The program has crashed: {crash}" : $"The program has ended, with exit code {last.ExitCode}.";
+            return last.Crash is { } crash
+                ? $"The program has crashed: {crash}"
+                : $"The program has ended, with exit code {last.ExitCode}.";
         }
     }
 
@@ -111,7 +113,8 @@ internal sealed class ProgramRun : IApplicationRun
         List<LiveVerdict> verdicts = [.. failures.Concat(claims).Select(finding => finding.ToVerdict(now))];
 
         // The checks of members and instances would be wrong about a program that forms several clusters.
-        var isOneCluster = HasCluster && _cluster.Nodes.Select(node => node.Membership?.System.Name).OfType<string>().Distinct().Count() < 2;
+        var clusters = _cluster.Nodes.Select(node => node.Membership?.System.Name).OfType<string>().Distinct();
+        var isOneCluster = HasCluster && clusters.Count() < 2;
         var watched = WatchedOrders.Verdicts(Users, _program.Manifest?.Workloads ?? [], now, "client finish ends the run, and judges it")
             .Where(verdict => verdict.Name switch
             {

@@ -36,7 +36,7 @@ internal sealed class ClientCommands(Func<DescribedClients> reach)
 
     private static Call Invoke(AppWorkload workload, Address client, CommandContext c)
     {
-        var names = workload.Application.Workloads.Where(known => known.Kind == WorkloadKind.Operation).Select(known => known.Name).ToList();
+        var names = workload.Application.Workloads.Where(known => known.Kind == WorkloadKind.Operation).Select(known => known.Name);
         return names.Contains(c.Text("name"))
             ? workload.Own(client, c.Text("name"), FirstNumber + workload.OwnCalls)
             : throw new BadInput(Suggest.Unknown("operation", c.Text("name"), names));
@@ -44,7 +44,8 @@ internal sealed class ClientCommands(Func<DescribedClients> reach)
 
     private static WorkloadManifest WorkloadOf(AppWorkload workload, string key)
     {
-        var keyed = workload.Application.Workloads.Where(known => known.Kind is WorkloadKind.Counter or WorkloadKind.Set or WorkloadKind.Register);
+        var keyed = workload.Application.Workloads
+            .Where(known => known.Kind is WorkloadKind.Counter or WorkloadKind.Set or WorkloadKind.Register);
         return keyed.FirstOrDefault(known => AppWorkload.KeysOf(known).Contains(key))
             ?? throw new BadInput(Suggest.Unknown("key", key, keyed.SelectMany(AppWorkload.KeysOf)));
     }

@@ -85,8 +85,9 @@ internal sealed class DescribedClients
         }
         else if (Phase == ClientsPhase.Finishing || _manifest.Demands.Scenario.Length > 0)
         {
-            var sentence = Phase == ClientsPhase.Finishing ? "The nodes recover, and then the last reads are sent." : "Its steps are under way.";
-            var name = Phase == ClientsPhase.Finishing ? "Whole History" : ScenarioPlayer.Name;
+            var (name, sentence) = Phase == ClientsPhase.Finishing
+                ? ("Whole History", "The nodes recover, and then the last reads are sent.")
+                : (ScenarioPlayer.Name, "Its steps are under way.");
             running.Add(new LiveVerdict(name, "", RunVerdict.Undecided, 0, sentence));
         }
 

@@ -79,7 +79,8 @@ internal sealed class TabNodes(LiveCluster cluster, Func<string, ProgramProcess?
         return Task.FromResult<IReadOnlyList<string>>([]);
     }
 
-    private static NodeAnswer Refusal(NodeId node, int status, string sentence) => new(node.Name, status, new JsonObject { ["error"] = sentence });
+    private static NodeAnswer Refusal(NodeId node, int status, string sentence) =>
+        new(node.Name, status, new JsonObject { ["error"] = sentence });
 
     private static NodeAnswer AnswerOf(NodeId node, (int Status, object? Body) answer) =>
         new(node.Name, answer.Status, JsonNode.Parse(AgentJson.Write(answer.Body)));

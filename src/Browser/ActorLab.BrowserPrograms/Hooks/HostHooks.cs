@@ -24,7 +24,7 @@ internal static class HostHooks
     [Hook($"{Hosting}.HostingHostBuilderExtensions", "AddDefaultServices(HostBuilderContext,IServiceCollection)", Hosting, IsAfter = true)]
     public static void AddDefaults(object context, IServiceCollection services) => services.AddLogging(logging => AddConsole(logging));
 
-    /// <summary>The command <c>node stop</c> stops the host instead: see <see cref="GenericHostObserver"/> and <see cref="TabAgent"/>.</summary>
+    /// <summary>The command <c>node stop</c> stops the host instead, which <see cref="GenericHostObserver"/> has found.</summary>
     [Hook($"{Hosting}.Internal.ConsoleLifetime", "RegisterShutdownHandlers()", Hosting)]
     [Hook($"{Hosting}.Internal.ConsoleLifetime", "UnregisterShutdownHandlers()", Hosting)]
     public static void IgnoreSignals(object lifetime)

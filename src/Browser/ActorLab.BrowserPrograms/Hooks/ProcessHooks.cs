@@ -44,7 +44,7 @@ internal static class ProcessHooks
         ? $"{Process?.Folder ?? NodeFolder.Of("lab")}/{LoadedProgram.NameOf(assembly)}.dll"
         : location;
 
-    /// <summary>Reads the node's <c>App.config</c>, in which Akka looks for its settings. .NET would keep the first that it has read.</summary>
+    /// <summary>Reads the node's <c>App.config</c>, which may have Akka's settings. .NET would keep the first that it read.</summary>
     [Hook("System.Configuration.ConfigurationManager", "GetSection(String)", "System.Configuration.ConfigurationManager")]
     public static object? GetSection(string name)
     {

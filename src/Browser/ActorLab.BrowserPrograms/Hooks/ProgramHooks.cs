@@ -46,7 +46,8 @@ internal static class ProgramHooks
     {
         if (OwnDispatchers.Contains(config.GetString("type")))
         {
-            config = ConfigurationFactory.ParseString($"type = \"{SettingRules.OfEverySystem.GetString("dispatcher")}\"").WithFallback(config);
+            var onTheLoop = SettingRules.OfEverySystem.GetString("dispatcher");
+            config = ConfigurationFactory.ParseString($"type = \"{onTheLoop}\"").WithFallback(config);
         }
     }
 }

@@ -87,7 +87,8 @@ internal sealed class LoadedProgram
             .SelectMany(assembly => assembly.GetTypes()).Where(type => !type.IsAbstract && type.IsSubclassOf(typeof(ClusterApp))).ToList();
         return found.Count < 2
             ? found.FirstOrDefault()
-            : throw new BadInput($"The page runs one description: make all but one of {string.Join(", ", found.Select(type => type.Name))} abstract.");
+            : throw new BadInput(
+                $"The page runs one description: make all but one of {string.Join(", ", found.Select(type => type.Name))} abstract.");
     }
 
     private AppManifest ReadManifest()

@@ -29,7 +29,8 @@ internal static class NodeFolder
         Directory.CreateDirectory($"{Of(node)}/tmp");
         foreach (var assembly in all.Where(other => other.EntryPoint is null).Append(program))
         {
-            var files = assembly.GetManifestResourceNames().Where(name => name.StartsWith(ProgramAssembly.FilePrefix, StringComparison.Ordinal));
+            var files = assembly.GetManifestResourceNames()
+                .Where(name => name.StartsWith(ProgramAssembly.FilePrefix, StringComparison.Ordinal));
             foreach (var name in files)
             {
                 var path = Path.Combine(Of(node), name[ProgramAssembly.FilePrefix.Length..]);

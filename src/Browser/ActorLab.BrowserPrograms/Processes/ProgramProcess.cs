@@ -34,7 +34,8 @@ internal sealed class ProgramProcess
     /// <summary>Those that shut down when the process exits.</summary>
     private readonly List<ActorSystem> _withExitHooks = [];
 
-    public ProgramProcess(LiveCluster cluster, RunningNode node, LoadedProgram program, NodeStart start, SystemSettings settings, OwnLog log)
+    public ProgramProcess(
+        LiveCluster cluster, RunningNode node, LoadedProgram program, NodeStart start, SystemSettings settings, OwnLog log)
     {
         _cluster = cluster;
         _node = node;
@@ -222,7 +223,10 @@ internal sealed class ProgramProcess
 
         // The compiler names the class of an async method <Name>d__1, a lambda <Name>b__1, and a local function <Outer>g__Name|1.
         var name = method?.Name == "MoveNext" ? method.DeclaringType!.Name : method?.Name;
-        var place = name is null ? "" : $" in {name.Split("g__")[^1].TrimStart('<').Split('>', '|')[0]}";
-        return $"{Name} threw {error.GetType().Name}{place}: {SafeText.Shorten(error.Message, 300).TrimEnd('.')}.";
+        name = name?.Split("g__")[^1].TrimStart('<').Split('>', '|')[0].Replace(Waits.TwinSuffix, "", StringComparison.Ordinal);
+        var place = name is null ? "" : $" in {name}";
+        var lacksArguments = name == "Main" && error is IndexOutOfRangeException && Start.Manifest.Arguments.Length == 0;
+        var hint = lacksArguments ? " It got no arguments: \"commandLineArgs\" in Properties/launchSettings.json gives it some." : "";
+        return $"{Name} threw {error.GetType().Name}{place}: {SafeText.Shorten(error.Message, 300).TrimEnd('.')}.{hint}";
     }
 }

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorLab.BrowserPrograms;
 
-/// <summary>The agent of a process in the tab. It runs the description's operations and claims. The page itself applies the faults.</summary>
+/// <summary>The agent of a process in the tab. It runs the description's operations and claims. The page applies the faults.</summary>
 internal sealed class TabAgent(RunningNode node, NodeStart start, LoadedProgram program)
     : NodeAgent(ConfigOf(node.Name, start, program), new LabStores(NodeFolder.Of(node.Name), node.Name))
 {

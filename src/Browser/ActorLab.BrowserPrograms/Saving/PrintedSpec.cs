@@ -76,11 +76,13 @@ internal static class PrintedSpec
         }
 
         var starts = NodeAddresses.Ports.Keys.Zip(program.Nodes).ToDictionary();
-        var typed = run.Now.Path().Where(moment => moment.Move != ClusterRun.TimePasses).Select(moment => TimedMove.Parse(moment.Move).Line);
+        var typed = run.Now.Path().Where(moment => moment.Move != ClusterRun.TimePasses)
+            .Select(moment => TimedMove.Parse(moment.Move).Line);
         leftOut.AddRange(typed.Where(line => Commands.WordsOf(line) is not ["program", ..]));
         var hasFaults = leftOut.Count > 0;
         var firstFault = run.Now.Recorded.Select(fault => (long?)fault.At).FirstOrDefault(_ => hasFaults) ?? long.MaxValue;
-        var steps = output.All.Where(line => starts.ContainsKey(line.Node) && line.At < firstFault).Select(StepOf).OfType<string>().ToList();
+        var steps = output.All.Where(line => starts.ContainsKey(line.Node) && line.At < firstFault)
+            .Select(StepOf).OfType<string>().ToList();
         steps = [.. steps.Where((step, place) => !step.StartsWith("await", StringComparison.Ordinal) || steps.IndexOf(step) == place)];
         if (steps.Count > MaxLines)
         {

@@ -121,17 +121,19 @@ internal static class SimulatedSpec
 
     private static string DescriptionOf(NodeStart start, int nodes)
     {
+        var project = Literals.Quote(LoadedProgram.NameOf(start.Program));
         var arguments = start.Manifest.Arguments.Length == 0
             ? ""
             : $".WithArguments({string.Join(", ", start.Manifest.Arguments.Select(Literals.Quote))})";
-        var variables = start.Manifest.Environment.Select(pair => $".WithEnvironment({Literals.Quote(pair.Key)}, {Literals.Quote(pair.Value)})");
+        var variables = start.Manifest.Environment
+            .Select(pair => $".WithEnvironment({Literals.Quote(pair.Key)}, {Literals.Quote(pair.Value)})");
         return $$"""
 
 
             /// <summary>It has no workloads, so only the cluster is checked. Add some to check the program's answers.</summary>
             public sealed class SavedNodes : ActorLab.Agent.ClusterApp
             {
-                public SavedNodes() => Nodes({{Literals.Quote(LoadedProgram.NameOf(start.Program))}}, {{nodes}}){{arguments}}{{string.Concat(variables)}};
+                public SavedNodes() => Nodes({{project}}, {{nodes}}){{arguments}}{{string.Concat(variables)}};
             }
             """;
     }

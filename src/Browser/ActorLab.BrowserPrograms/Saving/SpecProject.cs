@@ -10,7 +10,8 @@ internal static class SpecProject
     public const string Name = "SavedProgramSpec";
 
     /// <summary>The program is in <c>src</c>. Its description moves to the test project, which has the lab's types.</summary>
-    public static Dictionary<string, string> FilesOf(string spec, Dictionary<string, string> sources, LoadedProgram program, XunitVersion xunit)
+    public static Dictionary<string, string> FilesOf(
+        string spec, Dictionary<string, string> sources, LoadedProgram program, XunitVersion xunit)
     {
         var projects = ProgramLayout.Of(sources);
         var description = projects.Find(project => project.IsDescription);
@@ -54,7 +55,7 @@ internal static class SpecProject
         return files;
     }
 
-    /// <summary>Only a file that is run by itself may have <c>#:</c> directives. Their lines stay, so that no line number changes.</summary>
+    /// <summary>Only a file that is run by itself may have <c>#:</c> directives. They become comments, so no line moves.</summary>
     private static string WithoutDirectives(string source) =>
         string.Join('\n', source.Split('\n').Select(line => line.StartsWith("#:", StringComparison.Ordinal) ? $"// {line}" : line));
 

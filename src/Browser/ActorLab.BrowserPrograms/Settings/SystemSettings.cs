@@ -43,7 +43,8 @@ internal sealed class SystemSettings(LiveCluster cluster, LoadedProgram program)
     }
 
     /// <summary>The program's own settings under those that the reader has written for a node.</summary>
-    public Config WithReaders(string node, Config own) => cluster.Settings.Used.Count == 0 ? own : cluster.Settings.OwnOf(node).WithFallback(own);
+    public Config WithReaders(string node, Config own) =>
+        cluster.Settings.Used.Count == 0 ? own : cluster.Settings.OwnOf(node).WithFallback(own);
 
     /// <param name="node">The node that the actor system will be.</param>
     /// <param name="start">How its process was started.</param>

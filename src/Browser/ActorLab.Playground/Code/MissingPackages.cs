@@ -18,6 +18,9 @@ internal static class MissingPackages
     /// <summary>The errors for a partial method that has no body, which a source generator would have written.</summary>
     private static readonly string[] OfGenerators = ["CS8795", "CS9248"];
 
+    private static readonly string[] OfSockets =
+        ["Tcp.Bind", "Tcp.Connect", "Udp.Bind", "Udp.SimpleSender", "TcpStream", "TcpListener", "TcpClient", "UdpClient", "HttpClient"];
+
     public static bool MayLackLibrary(List<Diagnostic> errors) => errors.Exists(error => OfUnknownNames.Contains(error.Id));
 
     /// <param name="project">What was compiled.</param>
@@ -25,7 +28,8 @@ internal static class MissingPackages
     /// <param name="compilation">With all libraries of the tab.</param>
     /// <param name="errors">Of that.</param>
     /// <returns>Null if the errors are the reader's own.</returns>
-    public static Mistake? Explain(ProgramProject project, IEnumerable<PackageUse> packages, Compilation compilation, List<Diagnostic> errors)
+    public static Mistake? Explain(
+        ProgramProject project, IEnumerable<PackageUse> packages, Compilation compilation, List<Diagnostic> errors)
     {
         var lacking = packages.Where(package => !ProgramLibraries.Has(package.Name)).ToList();
         var culprit = errors.Select(error => CulpritOf(error, lacking, compilation)).FirstOrDefault(found => found is not null);
@@ -34,12 +38,32 @@ internal static class MissingPackages
             return null;
         }
 
-        var name = IsOfAspNet(culprit.Name) ? AspNet : culprit.Name;
+        return Needs(culprit with { Name = IsOfAspNet(culprit.Name) ? AspNet : culprit.Name }, project, compilation);
+    }
+
+    /// <summary>Code that uses sockets compiles, and the rest of its program may work, so this is a warning.</summary>
+    /// <returns>Null if the project does not use any.</returns>
+    public static Mistake? WarnOfSockets(ProgramProject project, Compilation compilation)
+    {
+        var trees = compilation.SyntaxTrees.Where(tree => Array.Exists(OfSockets, $"{tree}".Contains));
+        var use = trees.SelectMany(tree => tree.GetRoot().DescendantNodes()).FirstOrDefault(node =>
+            node is IdentifierNameSyntax or QualifiedNameSyntax { Left: IdentifierNameSyntax } && OfSockets.Contains($"{node}"));
+        if (use?.GetLocation().GetMappedLineSpan() is not { } place)
+        {
+            return null;
+        }
+
+        var network = new PackageUse($"a real network for {use}", place.Path, place.StartLinePosition.Line + 1);
+        return Needs(network, project, compilation) with { IsWarning = true };
+    }
+
+    private static Mistake Needs(PackageUse culprit, ProgramProject project, Compilation compilation)
+    {
         var hasCluster = compilation.SyntaxTrees.Any(tree => $"{tree}".Contains("Akka.Cluster", StringComparison.Ordinal));
         var isFile = ProjectFile.IsSource(project.Path);
         var command = hasCluster ? $"lab up --app {project.Path}" : $"dotnet run {(isFile ? "" : "--project ")}{project.Path}";
-        return Mistake.At(culprit.File, culprit.Line, $"Line {culprit.Line} of {culprit.File} needs {name}, which the tab does not have: "
-            + $"{command} runs the program on processes.");
+        return Mistake.At(culprit.File, culprit.Line, $"Line {culprit.Line} of {culprit.File} needs {culprit.Name}, "
+            + $"which the tab does not have: {command} runs the program on processes.");
     }
 
     private static bool IsOfAspNet(string name) =>
@@ -77,7 +101,9 @@ internal static class MissingPackages
         }
 
         // A package's extension methods often lie in a namespace that is there without it, such as AddRedis or WriteTo.Seq.
-        return error.Id is "CS1061" ? lacking.Find(package => $"{node}".Contains(package.Name.Split('.')[^1], StringComparison.Ordinal)) : null;
+        return error.Id is "CS1061"
+            ? lacking.Find(package => $"{node}".Contains(package.Name.Split('.')[^1], StringComparison.Ordinal))
+            : null;
     }
 
     /// <summary>Of the packages that begin like the namespace, the one that has most parts in common with it.</summary>

@@ -35,7 +35,7 @@ internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]
         CompilationsOf(files, _needsAllLibraries);
 
     /// <param name="files">By path: sources, project files, and files that the program reads.</param>
-    /// <returns>The code, with a warning if its description was left out; if there is no code, why not.</returns>
+    /// <returns>The code, with a warning if its description was left out or it uses sockets; if there is no code, why not.</returns>
     /// <exception cref="BadInput">The files are not a program.</exception>
     public (Compiled? Code, List<Mistake> Mistakes) Compile(Dictionary<string, string> files)
     {
@@ -52,7 +52,9 @@ internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]
         var code = new Compiled([.. built.Select(emitted => emitted.Prepared)]);
         if (errors.Count == 0)
         {
-            return (code, []);
+            var warnings = projects.Where(pair => pair.Project.IsExecutable)
+                .Select(pair => MissingPackages.WarnOfSockets(pair.Project, pair.Compilation));
+            return (code, [.. warnings.OfType<Mistake>().Take(1)]);
         }
 
         var (failed, compilation) = projects[built.Count];
@@ -61,7 +63,8 @@ internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]
             : Mistake.Of(error));
         if (failed.IsDescription && built.Count > 0)
         {
-            var warning = Mistake.At(failed.Path, 1, "The description does not compile, so the program runs without its clients and checks.");
+            var warning = Mistake.At(
+                failed.Path, 1, "The description does not compile, so the program runs without its clients and checks.");
             return (code, [warning with { IsWarning = true }, .. mistakes]);
         }
 
@@ -72,7 +75,12 @@ internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]
     private static IEnumerable<ResourceDescription> ResourcesOf(Dictionary<string, string> texts) => texts.Select(resource =>
         new ResourceDescription(resource.Key, () => new MemoryStream(Encoding.UTF8.GetBytes(resource.Value)), isPublic: true));
 
-    private List<(ProgramProject Project, CSharpCompilation Compilation)> CompilationsOf(Dictionary<string, string> files, bool hasAllLibraries)
+    /// <summary>Nearly every project imports <c>System.Net.Http</c>, and few need its library to be opened.</summary>
+    private static IEnumerable<string> UsingsOf(ProgramProject project, Dictionary<string, string> files) => project.Usings
+        .Where(name => name != "System.Net.Http" || project.Sources.Any(path => files[path].Contains("Http", StringComparison.Ordinal)));
+
+    private List<(ProgramProject Project, CSharpCompilation Compilation)> CompilationsOf(
+        Dictionary<string, string> files, bool hasAllLibraries)
     {
         var projects = ProgramLayout.Of(files);
         if (!projects.Exists(project => project.IsExecutable))
@@ -81,7 +89,8 @@ internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]
         }
 
         // All projects get the same libraries, so that the compiler reads each of those only once.
-        var source = string.Join('\n', projects.SelectMany(project => project.Sources.Select(path => files[path]).Concat(project.Usings)));
+        var source = string.Join(
+            '\n', projects.SelectMany(project => project.Sources.Select(path => files[path]).Concat(UsingsOf(project, files))));
         var libraries = (hasAllLibraries ? ProgramLibraries.All : ProgramLibraries.NamedIn(source))
             .Append(typeof(Waits).Assembly.GetName().Name!).Select(name => inputs.ReferenceTo(name)).ToList();
         var result = new List<(ProgramProject Project, CSharpCompilation Compilation)>();
@@ -96,11 +105,11 @@ internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]
         return result;
     }
 
-    /// <summary>The assemblies have other names here than their attributes say, so all projects may see each other's internal types.</summary>
+    /// <summary>The assemblies are renamed, so their attributes cannot say who sees internal types. All projects do.</summary>
     private List<SyntaxTree> TreesOf(ProgramProject project, List<ProgramProject> all, Dictionary<string, string> files)
     {
         string[] symbols = [.. UsualSymbols, .. project.Symbols];
-        var generated = project.Usings.Select(name => $"global using {name};").Concat(all.Where(other => other != project)
+        var generated = UsingsOf(project, files).Select(name => $"global using {name};").Concat(all.Where(other => other != project)
             .Select(other => $"[assembly: System.Runtime.CompilerServices.InternalsVisibleTo(\"{other.AssemblyName}\")]"));
         var inProjectFile = ProjectFile.IsSource(project.Path) ? $"the usings of {project.Name}" : project.Path;
         return
@@ -121,7 +130,8 @@ internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]
             && last.References.OfType<CompilationReference>().Select(reference => reference.Compilation).SequenceEqual(others);
         if (!hasSameReferences || last!.Options.OutputKind != options.OutputKind)
         {
-            last = CSharpCompilation.Create(project.AssemblyName, trees, [.. libraries, .. others.Select(other => other.ToMetadataReference())], options);
+            last = CSharpCompilation.Create(
+                project.AssemblyName, trees, [.. libraries, .. others.Select(other => other.ToMetadataReference())], options);
         }
         else if (!last.SyntaxTrees.SequenceEqual(trees))
         {
@@ -161,7 +171,8 @@ internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]
     }
 
     /// <summary>Errors are those of the code as it was written. If only its rewritten form has any, it runs as it was written.</summary>
-    private static (byte[]? Image, List<Diagnostic> Errors) EmitWithAwaits(CSharpCompilation compilation, Dictionary<string, string> resources)
+    private static (byte[]? Image, List<Diagnostic> Errors) EmitWithAwaits(
+        CSharpCompilation compilation, Dictionary<string, string> resources)
     {
         if (BlockingCalls.Rewrite(compilation) is { } awaiting && CompilerInputs.Emit(awaiting, ResourcesOf(resources)).Image is { } image)
         {

@@ -13,7 +13,9 @@ internal sealed class ProjectFile
     private const int MaxImportDepth = 3;
 
     public static readonly string[] ImplicitUsings =
-        ["System", "System.Collections.Generic", "System.IO", "System.Linq", "System.Threading", "System.Threading.Tasks"];
+    [
+        "System", "System.Collections.Generic", "System.IO", "System.Linq", "System.Net.Http", "System.Threading", "System.Threading.Tasks",
+    ];
 
     private static readonly string[] UsingsOfHosts =
     [
@@ -99,7 +101,8 @@ internal sealed class ProjectFile
     {
         var own = ElementsOf(path).ToList();
         var imported = own.Where(item => depth < MaxImportDepth && item.Element.Name.LocalName == "Import")
-            .Select(item => Resolve($"{item.Element.Attribute("Project")?.Value}".Replace("$(MSBuildThisFileDirectory)", ""), FolderOf(path)))
+            .Select(item => $"{item.Element.Attribute("Project")?.Value}".Replace("$(MSBuildThisFileDirectory)", ""))
+            .Select(imported => Resolve(imported, FolderOf(path)))
             .Where(_files.ContainsKey).Distinct().Take(MaxImportDepth);
         return [.. imported.SelectMany(file => WithImports(file, depth + 1)), .. own];
     }
@@ -134,7 +137,8 @@ internal sealed class ProjectFile
     private string Resolve(string relative, string? folder = null)
     {
         var parts = new List<string>();
-        foreach (var part in ((folder ?? _folder) + relative).Split(['/', '\\'], StringSplitOptions.RemoveEmptyEntries).Where(part => part != "."))
+        var whole = (folder ?? _folder) + relative;
+        foreach (var part in whole.Split(['/', '\\'], StringSplitOptions.RemoveEmptyEntries).Where(part => part != "."))
         {
             if (part == ".." && parts is [.., not ".."])
             {
@@ -183,7 +187,9 @@ internal sealed class ProjectFile
 
     private List<string> Usings()
     {
-        List<string> usings = Property("ImplicitUsings") is "enable" or "true" ? [.. ImplicitUsings, .. HasHostSdk ? UsingsOfHosts : []] : [];
+        List<string> usings = Property("ImplicitUsings") is "enable" or "true"
+            ? [.. ImplicitUsings, .. HasHostSdk ? UsingsOfHosts : []]
+            : [];
         foreach (var element in Named("Using"))
         {
             usings.Remove(element.Attribute("Remove")?.Value ?? "");

@@ -18,11 +18,13 @@ export async function openWholeOutput({ commands }) {
 }
 
 export class ProgramConsole extends HTMLElement {
-  #lines = make("ol", { "class": "scroll", "tabindex": 0, "aria-label": "The program's output", "data-empty": "It has printed nothing yet." });
+  #lines = make("ol", { "class": "scroll", "tabindex": 0, "aria-label": "The program's output",
+    "data-empty": "It has printed nothing yet." });
   #input = make("input", { "aria-label": "A line for the program", "autocomplete": "off", "maxlength": 1000,
     "placeholder": "The program waits for a line" });
   #reader = make("select", { "aria-label": "The node that gets the line" });
-  #form = make("form", { submit: (/** @type {Event} */ event) => this.#send(event) }, this.#reader, this.#input, make("button", {}, "Enter"));
+  #form = make("form", { submit: (/** @type {Event} */ event) => this.#send(event) },
+    this.#reader, this.#input, make("button", {}, "Enter"));
   #wholeOutput = button("All output", () => openWholeOutput(this.#backend));
   #replaced = button("", () => this.#showReplaced());
   #finish = button("Finish and check", () => this.#check(), { title: WHAT_FINISH_DOES });
@@ -53,12 +55,15 @@ export class ProgramConsole extends HTMLElement {
     update(this.#replaced, replaced.length, () => `What the lab replaces (${replaced.length})`);
   }
 
-  /** @type {(newestFirst: import("./frames.js").AkkaLogLine[], namesNodes: boolean) => void} It scrolls along unless the reader has scrolled up. */
+  /**
+   * Scrolls along, unless the reader has scrolled up.
+   * @type {(newestFirst: import("./frames.js").AkkaLogLine[], namesNodes: boolean) => void}
+   */
   #showLines(newestFirst, namesNodes) {
     const list = this.#lines;
     const isAtEnd = list.scrollHeight - list.scrollTop - list.clientHeight < 24;
-    update(list, [newestFirst, namesNodes], () => [...newestFirst].reverse().map(({ at, node, level, text }) => make("li", { class: `level-${level}` },
-      make("span", { class: "dim" }, this.#backend.nameOf(at), namesNodes && ` ${node}`), make("span", {}, text))));
+    update(list, [newestFirst, namesNodes], () => [...newestFirst].reverse().map(({ at, node, level, text }) => make("li",
+      { class: `level-${level}` }, make("span", { class: "dim" }, this.#backend.nameOf(at), namesNodes && ` ${node}`), make("span", {}, text))));
     if (isAtEnd) list.scrollTop = list.scrollHeight;
   }
 
@@ -90,7 +95,8 @@ export class ProgramConsole extends HTMLElement {
   #showReplaced() {
     const list = make("ul", { class: "stack" });
     put(list, this.#backend.frame?.akka?.program?.replaced.map(sentence => make("li", {}, sentence)));
-    openSheet("What the lab replaces", make("p", {}, "A tab has one thread, and no sockets or databases. All your other settings take effect."), list);
+    const why = make("p", {}, "A tab has one thread, and no sockets or databases. All your other settings take effect.");
+    openSheet("What the lab replaces", why, list);
   }
 }
 

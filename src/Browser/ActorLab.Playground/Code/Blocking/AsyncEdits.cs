@@ -6,7 +6,6 @@ namespace ActorLab.Playground;
 /// <summary>Writes the edits that make one function async. None of them adds or removes a line.</summary>
 internal static class AsyncEdits
 {
-    private const string TwinSuffix = "__Async";
     private const string TaskType = "global::System.Threading.Tasks.Task";
     private const string RunTask = "this.RunTask(async () => ";
 
@@ -21,7 +20,7 @@ internal static class AsyncEdits
         return edits;
     }
 
-    public static SourceEdit RenameToTwin(SyntaxToken name) => SourceEdit.Replace(name, name.ValueText + TwinSuffix);
+    public static SourceEdit RenameToTwin(SyntaxToken name) => SourceEdit.Replace(name, name.ValueText + Waits.TwinSuffix);
 
     /// <summary>The declaration of a <c>Main</c> that awaits the twin of the program's own.</summary>
     public static string EntryPointFor(IMethodSymbol main)
@@ -30,7 +29,7 @@ internal static class AsyncEdits
         var hasExitCode = returnsTask ? main.ReturnType is INamedTypeSymbol { IsGenericType: true } : !main.ReturnsVoid;
         var type = hasExitCode ? $"{TaskType}<int>" : TaskType;
         var (parameter, argument) = main.Parameters.IsEmpty ? ("", "") : ("string[] args", "args");
-        return $" static async {type} Main({parameter}) => {(returnsTask ? "await await" : "await")} Main{TwinSuffix}({argument});";
+        return $" static async {type} Main({parameter}) => {(returnsTask ? "await await" : "await")} Main{Waits.TwinSuffix}({argument});";
     }
 
     /// <summary>The compiler does not count what an async local function assigns to the variables around it.</summary>
