@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using ActorLab.Core;
+using ActorLab.Playground;
 using ActorLab.Seeded;
 using Akka.Actor;
 using Akka.Actor.Setup;

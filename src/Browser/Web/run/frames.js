@@ -62,11 +62,12 @@
  * @typedef {{id: number, parent: number, depth: number, isHead: boolean}} TreePlace
  * @typedef {{from: string, number?: number}} SenderFrame
  * @typedef {{now: number, nodes: AkkaNode[], singletons: SingletonFrame[], explanation: AkkaSentence[], events: AkkaEvent[],
- *   log: AkkaLogLine[], entities: EntityStep[], starved?: string[], values?: HeldValue[], ownLog?: AkkaLogLine[],
+ *   log: AkkaLogLine[], entities: EntityStep[], starved?: string[], values?: HeldValue[], ownLog?: AkkaLogLine[], program?: ProgramFrame,
  *   parts?: string[]}} AkkaFrame
  * @typedef {{forLink?: string, used: HoconSetting[], ignored: IgnoredSetting[]}} SettingsReport
  * @typedef {{traceHash: string, requests: RequestTotals, events: AkkaEvent[]}} RunReport
- * @typedef {{name: string, life: "starting" | "running" | "silent" | "paused" | "down", isStale: boolean, view?: NodeSnapshot}} AkkaNode
+ * @typedef {{name: string, life: "starting" | "running" | "silent" | "paused" | "down", isStale: boolean, view?: NodeSnapshot,
+ *   isStandalone: boolean}} AkkaNode
  * @typedef {{path: string, phase: "running" | "unknown" | "handingOver" | "takingOver" | "missing" | "duplicated", homes: string[],
  *   buffered: number, role?: string, next?: string, offer?: HandOverOffer, missingSince?: number, lastGapMillis?: number}} SingletonFrame
  * @typedef
@@ -78,6 +79,7 @@
  * @typedef {{at: number, node: string, level: string, text: string}} AkkaLogLine
  * @typedef {{at: number, node: string, region: string, shard: string, entity: string, kind: string, lastEvent?: number}} EntityStep
  * @typedef {{node?: string, part: string, name: string, text: string, detail?: string}} HeldValue
+ * @typedef {{replaced: string[], reading: string[], clients: "none" | "waiting" | "sending" | "finishing" | "finished"}} ProgramFrame
  * @typedef {{node?: string, path: string, value: string, line: number, key: string}} HoconSetting
  * @typedef {{key: string, line: number, kind: "overridden" | "unknown" | "foreign", reason: string}} IgnoredSetting
  * @typedef {{answered: number, lost: number, outageSeconds: number, summary?: string}} RequestTotals
