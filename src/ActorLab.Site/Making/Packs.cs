@@ -43,7 +43,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
     private static readonly string[] CommandLine = ["System.CommandLine", "Spectre.Console", "Spectre.Console.Ansi", "Serilog"];
 
     private static readonly string[] Compiler =
-        ["Microsoft.CodeAnalysis", "Microsoft.CodeAnalysis.CSharp", "Mono.Cecil", "Mono.Cecil.Rocks", "ActorLab.Seeded"];
+        ["Microsoft.CodeAnalysis", "Microsoft.CodeAnalysis.CSharp", "Mono.Cecil", "Mono.Cecil.Rocks", "ActorLab.Seeded", "Akka.Analyzers"];
     private static readonly string[] Runtime = ["dotnet.js", "dotnet.runtime.js", "dotnet.native.js", "dotnet.native.wasm"];
 
     /// <summary>What a reader's Akka.NET code may refer to, beside the assemblies that the exhibits use.</summary>

@@ -28,6 +28,7 @@ internal static class SiteMaker
             site.Add($"editor/{name}", () => File.ReadAllBytes(file));
         }
 
+        Summaries.Add(inputs, site);
         var algorithms = new AlgorithmSet(() => ClassicList.All);
         var packs = new Packs(inputs, site, isPublished).Add();
         var gallery = new Gallery(inputs, site, algorithms, isPublished).Add();

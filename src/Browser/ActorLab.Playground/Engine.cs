@@ -20,7 +20,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
     /// <summary>By the name or alias of a scenario, the type that holds its algorithm. Only that algorithm is built.</summary>
     private JsonObject _holders = [];
     private (CodeKind Kind, Assembly Assembly, string? Task)? _code;
-    private Compiler? _compiler;
+    private EditorRequests? _editor;
     private LessonDesk? _lessons;
     private RunFrames? _frames;
 
@@ -51,7 +51,8 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
         "valency" => Colour(Setup.Read(request.Object("setup")), request.List("moves").Texts("A way")),
         "hunt" => Hunt(Setup.Read(request.Object("setup"))),
         "lesson" when IsWhole => Learn(request),
-        "compile" when IsWhole => Compile(request),
+        "compile" or "diagnose" or "analyze" or "complete" or "describe" or "hover" when IsWhole =>
+            (_editor ??= new EditorRequests(read)).Answer(request),
         "grade" => _code is { Task: { } task } code ? Grading.Grade(task, code.Assembly, request.Count("part") ?? 0) : null,
         "command" => Obey(request),
         "reply" => Replies.At(Run.Now, request.Text("id")),
@@ -206,26 +207,6 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
 
     private void Report(CheckProgress progress) =>
         report($"{Counted.Of(progress.Distinct, "world")} so far, up to {Counted.Of(progress.Depth, "step")} from here");
-
-    private JsonObject Compile(JsonNode request)
-    {
-        var (assembly, mistakes) = (_compiler ??= new Compiler(read)).Compile(
-            Holders.KindOf(request.Text("kind")), request.Files("files"), request.Files("originals"));
-        return new JsonObject
-        {
-            ["assembly"] = assembly?.ToText(),
-            ["mistakes"] = mistakes.ToJson(mistake => new JsonObject
-            {
-                ["file"] = mistake.File,
-                ["line"] = mistake.Line,
-                ["column"] = mistake.Column,
-                ["endLine"] = mistake.EndLine,
-                ["endColumn"] = mistake.EndColumn,
-                ["text"] = mistake.Text,
-                ["isWarning"] = mistake.IsWarning,
-            }),
-        };
-    }
 
     private static string TextOf(ScriptFile schedule) =>
         JsonSerializer.Serialize(schedule, new JsonSerializerOptions(JsonSerializerDefaults.Web) { WriteIndented = true });

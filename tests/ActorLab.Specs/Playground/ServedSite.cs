@@ -121,7 +121,8 @@ internal static class PlaygroundSteps
     /// <summary>Selects a text with the editor's own search, and types over it.</summary>
     public static async Task Replace(this IPage page, string text, string with)
     {
-        await page.ClickAsync(".editor .view-lines");
+        await page.Shows(".editor .view-lines");
+        await page.FocusAsync(".editor textarea.inputarea"); // A click could hit the completions of the last replacement.
         await page.Keyboard.PressAsync("Control+Home");
         await page.Keyboard.PressAsync("Control+f");
         await page.FillAsync(".editor .find-part textarea", text);

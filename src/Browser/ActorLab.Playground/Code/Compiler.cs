@@ -86,11 +86,11 @@ internal sealed class Compiler(Func<string, byte[]> read)
     private readonly CompilerInputs _inputs = new(read);
     private readonly Dependents _dependents = new();
 
+    /// <summary>The last one of each name. It has the symbols of the libraries, which take long to read.</summary>
+    private readonly Dictionary<string, CSharpCompilation> _compilations = [];
+
     /// <summary>The unchanged files that use the changed ones, as they were last compiled.</summary>
     private (string Key, byte[] Assembly)? _users;
-
-    /// <summary>It has the symbols of the libraries, which take long to read.</summary>
-    private CSharpCompilation? _lastCompilation;
 
     public ProgramCompiler Programs => field ??= new ProgramCompiler(_inputs, read);
 
@@ -106,14 +106,14 @@ internal sealed class Compiler(Func<string, byte[]> read)
             return Programs.Compile(files);
         }
 
-        var paths = kind == CodeKind.Classic ? _dependents.Of(files, originals.Keys) : [.. files.Keys];
+        var paths = PathsOf(kind, files, originals.Keys);
         if (kind == CodeKind.Classic && originals.All(one => DeclaresTheSame(one.Key, one.Value, files[one.Key]))
             && InTwoParts(files, paths, originals.Keys) is { } parts)
         {
             return parts;
         }
 
-        var (assembly, mistakes) = Emit(kind == CodeKind.Actors ? Actors : Whole, kind, files, paths);
+        var (assembly, mistakes) = Emit(NameOf(kind), kind, files, paths);
         if (assembly is null)
         {
             return (null, mistakes);
@@ -121,6 +121,15 @@ internal sealed class Compiler(Func<string, byte[]> read)
 
         return (new Compiled(kind == CodeKind.Actors ? GuardCalls.Add(assembly, read) : LineMarks.Add(assembly, read)), mistakes);
     }
+
+    /// <summary>For the editor's questions about the changed files. A program has <see cref="Programs"/> instead.</summary>
+    public CSharpCompilation CompilationOf(CodeKind kind, Dictionary<string, string> files, IEnumerable<string> changed) =>
+        CompilationOf(NameOf(kind), kind, files, PathsOf(kind, files, changed));
+
+    private static string NameOf(CodeKind kind) => kind == CodeKind.Actors ? Actors : Whole;
+
+    private List<string> PathsOf(CodeKind kind, Dictionary<string, string> files, IEnumerable<string> changed) =>
+        kind == CodeKind.Classic ? _dependents.Of(files, changed) : [.. files.Keys];
 
     private bool DeclaresTheSame(string path, string original, string changed) =>
         SyntaxFactory.AreEquivalent(_inputs.TreeOf($"original/{path}", original), _inputs.TreeOf(path, changed), topLevel: true);
@@ -158,6 +167,12 @@ internal sealed class Compiler(Func<string, byte[]> read)
     private (byte[]? Assembly, List<Mistake> Mistakes) Emit(
         string name, CodeKind kind, Dictionary<string, string> files, List<string> paths)
     {
+        var (image, errors) = CompilerInputs.Emit(CompilationOf(name, kind, files, paths), resources: []);
+        return (image, errors.ConvertAll(Mistake.Of));
+    }
+
+    private CSharpCompilation CompilationOf(string name, CodeKind kind, Dictionary<string, string> files, List<string> paths)
+    {
         var usesExhibits = kind == CodeKind.Exercise || files.Values.Any(text => text.Contains("using Akka", StringComparison.Ordinal));
         var surroundings = kind switch
         {
@@ -179,10 +194,16 @@ internal sealed class Compiler(Func<string, byte[]> read)
         var references = Libraries
             .Concat(kind == CodeKind.Actors ? LibrariesOfActors : LibrariesOfRoles.Concat(usesExhibits ? LibrariesOfExhibits : []))
             .Select(library => _inputs.ReferenceTo(library, library is "ActorLab.Algorithms" or "ActorLab.Exhibits" ? extensions : []));
-        _lastCompilation = _lastCompilation is { } last && last.AssemblyName == name && last.References.SequenceEqual(references)
-            ? last.WithOptions(options).RemoveAllSyntaxTrees().AddSyntaxTrees(trees)
-            : CSharpCompilation.Create(name, trees, references, options);
-        var (image, errors) = CompilerInputs.Emit(_lastCompilation, resources: []);
-        return (image, errors.ConvertAll(Mistake.Of));
+        if (!_compilations.TryGetValue(name, out var last) || !last.References.SequenceEqual(references)
+            || last.Options.OutputKind != options.OutputKind)
+        {
+            last = CSharpCompilation.Create(name, trees, references, options);
+        }
+        else if (!last.SyntaxTrees.SequenceEqual(trees))
+        {
+            last = last.RemoveAllSyntaxTrees().AddSyntaxTrees(trees);
+        }
+
+        return _compilations[name] = last;
     }
 }

@@ -7,6 +7,9 @@ internal sealed record Mistake(string File, int Line, int Column, int EndLine, i
 {
     public bool IsWarning { get; init; }
 
+    /// <summary>Such as CS0103 or AK1004. The lab's own sentences have none.</summary>
+    public string? Id { get; init; }
+
     public static Mistake Of(Diagnostic diagnostic)
     {
         var span = diagnostic.Location.GetMappedLineSpan();
@@ -14,6 +17,7 @@ internal sealed record Mistake(string File, int Line, int Column, int EndLine, i
         return new Mistake(span.Path ?? "", start.Line + 1, start.Character + 1, end.Line + 1, end.Character + 1, diagnostic.GetMessage())
         {
             IsWarning = diagnostic.Severity != DiagnosticSeverity.Error,
+            Id = diagnostic.Id,
         };
     }
 

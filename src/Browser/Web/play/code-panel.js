@@ -1,21 +1,17 @@
 // The source beside the stage: its editor, its compiler, and which version of it runs. A subclass says how to run it.
 import { closingButton, openSheet } from "../base/dialogs.js";
 import { button, make, put, say } from "../base/dom.js";
-import { Engine } from "./engine.js";
+import { Assistant } from "./assistant.js";
 import { Sources } from "./sources.js";
-import { arePaths, isSource, PATH_RULE } from "./work.js";
 
 /** @typedef {import("./work.js").Work} Work */
-
-const SECONDS_TO_COMPILE = 240;
-const MAX_LETTERS = 500_000;
 
 export class CodePanel extends HTMLElement {
   opener = button("Code", () => this.show(Boolean(this.hidden)), { "aria-keyshortcuts": "e" });
   /** It belongs beside the verdict, which must not pass for one on a text that has not run. */
   whose = make("p", { class: "whose warn strong" });
   /** @type {Sources} */
-  sources = new Sources({ onChange: () => this.changed(), onRun: () => this.run() });
+  sources = new Sources({ onChange: () => this.changed(), onRun: () => this.run(), ask: (...question) => this.#ask(...question) });
   #reset = button("Reset…", () => this.#confirmReset());
   actions = make("div", { class: "buttons" }, button("Run", () => this.run(), { class: "primary", title: "Ctrl+Enter" }), this.#reset);
   status = make("p", { class: "hint", role: "status" });
@@ -24,8 +20,7 @@ export class CodePanel extends HTMLElement {
   work;
   /** @type {import("./work.js").Edits} The changed files that the engine runs. */
   running = {};
-  /** It never runs the reader's code, so it stays warm whatever that does. */
-  #compiler;
+  #assistant;
   #isEdited = false;
 
   /**
@@ -35,10 +30,11 @@ export class CodePanel extends HTMLElement {
   constructor(backend, libraries) {
     super();
     this.backend = backend;
-    this.#compiler = new Engine(["whole", "compiler", ...libraries], () => []);
+    this.#assistant = new Assistant(libraries, { shownPath: () => this.sources.path, showMistakes: found => this.#showMistakes(found) });
     this.className = "panel";
     const { tools, tabs, place } = this.sources;
     this.append(make("div", { class: "head" }, this.actions, tools), this.status, tabs.list, place, this.results);
+    place.addEventListener("focusin", () => this.#warmUpForProgram());
     backend.frames.add(() => this.#sayWhoseRun());
   }
 
@@ -60,8 +56,7 @@ export class CodePanel extends HTMLElement {
     this.running = {};
     this.#isEdited = false;
     this.#reset.hidden = !work.hasOriginals;
-    this.sources.setWork(work);
-    put(this.results);
+    this.#startOver(work);
     put(this.status);
   }
 
@@ -70,6 +65,7 @@ export class CodePanel extends HTMLElement {
     this.hidden = !isShown;
     this.opener.ariaPressed = String(isShown);
     if (!isShown || !await this.sources.load().catch(error => this.backend.notice.tell(error))) return;
+    this.#warmUpForProgram();
     if (this.work?.isChanged) put(this.status, "This code has changes. They run when you press Run.");
     else this.introduce();
   }
@@ -88,28 +84,54 @@ export class CodePanel extends HTMLElement {
   changed() {
     if (!this.#isEdited) this.warmUp();
     this.#isEdited = true;
-    if (this.sources.mistakes.length === 0) put(this.results);
+    this.#clearGrades();
     this.#sayWhoseRun();
     put(this.status, "Changed. Press Run or Ctrl+Enter to try it.");
-    this.#compiler.ask({ do: "use" }).catch(error => this.backend.notice.tell(error));
+    this.#assistant.changed();
   }
 
   /** @type {(work: Work) => Promise<import("./types.js").Compiled | undefined>} Nothing if it has errors, which are shown. */
   async compile(work) {
-    const { folder: { kind, name }, edits } = work;
-    if (Object.values(edits).join("").length > MAX_LETTERS) throw new Error("The page compiles at most 500,000 letters of your own.");
-    if (!arePaths(Object.keys(work.files))) throw new Error(PATH_RULE);
+    const { kind, name } = work.folder;
     put(this.status, "Compiling… The first time takes the longest.");
-    const files = Object.fromEntries(Object.entries(work.files).filter(([path]) => kind === "program" || isSource(path)));
-    const originals = Object.fromEntries(Object.keys(edits).filter(isSource).map(path => [path, work.originals[path] ?? ""]));
-    const { assembly, mistakes } = await this.#compiler.ask({ do: "compile", kind, files, originals }, { seconds: SECONDS_TO_COMPILE });
+    const assembly = await this.#assistant.compile(work);
     if (work !== this.work) return;
-    this.sources.underline(mistakes);
-    put(this.results, this.sources.mistakes.map(mistake => make("li", {},
-      button(`${mistake.file.split("/").pop()}:${mistake.line}`, () => this.sources.goTo(mistake)), " ",
-      make("span", { class: mistake.isWarning ? "warn" : "bad" }, mistake.isWarning && "Warning: ", mistake.text))));
+    this.#clearGrades();
     put(this.status, !assembly && make("b", { class: "bad" }, "It does not compile."));
-    return assembly && { kind, assembly, task: kind === "exercise" ? name : undefined };
+    return assembly ? { kind, assembly, task: kind === "exercise" ? name : undefined } : undefined;
+  }
+
+  /** @param {import("./types.js").Mistake[]} mistakes Errors are listed first. A subclass may have added other results, which stay. */
+  #showMistakes(mistakes) {
+    this.sources.underline(mistakes);
+    const rows = [...mistakes].sort((one, other) => Number(one.isWarning ?? false) - Number(other.isWarning ?? false)).map(mistake => {
+      const { file, line, text, isWarning, id } = mistake;
+      return make("li", { class: "mistake" }, file && button(`${file.split("/").pop()}:${line}`, () => this.sources.goTo(mistake)), " ",
+        make("span", { class: isWarning ? "warn" : "bad" }, isWarning && make("b", {}, id ? `Warning ${id}: ` : "Warning: "), text));
+    });
+    put(this.results, rows, [...this.results.querySelectorAll(":scope > :not(.mistake)")]);
+  }
+
+  #clearGrades() {
+    for (const row of this.results.querySelectorAll(":scope > :not(.mistake)")) row.remove();
+  }
+
+  /** @type {import("./editor-help.js").Ask} A pointer that rests on the code does not download the compiler, unless the reader works there. */
+  async #ask(question, isWanted) {
+    const mayStart = !this.work?.isFromLink && (question.do !== "hover" || this.sources.place.contains(document.activeElement));
+    return this.#assistant.isStarted || mayStart ? await this.#assistant.ask(question, isWanted) : undefined;
+  }
+
+  /** A program is there to be edited. The code of a link is read first, and nothing starts for it. */
+  #warmUpForProgram() {
+    if (this.work?.folder.kind === "program" && !this.work.isFromLink) this.#assistant.warmUp();
+  }
+
+  /** @param {Work} work */
+  #startOver(work) {
+    this.sources.setWork(work);
+    this.#assistant.setWork(work);
+    put(this.results);
   }
 
   #sayWhoseRun() {
@@ -122,8 +144,7 @@ export class CodePanel extends HTMLElement {
     const reset = async () => {
       if (!work || work !== this.work) return;
       work.reset();
-      this.sources.setWork(work);
-      put(this.results);
+      this.#startOver(work);
       await this.show(true);
       await this.run();
     };

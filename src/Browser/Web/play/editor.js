@@ -1,5 +1,6 @@
 // Monaco, which is loaded when the code is first shown.
 import { make } from "../base/dom.js";
+import { helpers, registerHelp } from "./editor-help.js";
 
 /** @typedef {ReturnType<typeof JSON.parse>} Untyped Monaco's own declarations are not part of the site. */
 
@@ -45,6 +46,7 @@ async function loadMonaco() {
     monaco.languages.register({ id });
     monaco.languages.setMonarchTokensProvider(id, { tokenizer });
   }
+  registerHelp(monaco);
   return monaco;
 }
 
@@ -53,9 +55,9 @@ let library;
 
 /**
  * @param {HTMLElement} place
- * @param {{onChange: (text: string) => void, onRun: () => void}} listeners
+ * @param {{onChange: (text: string) => void, onRun: () => void, ask?: import("./editor-help.js").Ask}} listeners
  */
-export async function createEditor(place, { onChange, onRun }) {
+export async function createEditor(place, { onChange, onRun, ask }) {
   library = library?.catch(loadMonaco) ?? loadMonaco();
   const monaco = await library;
   const dark = matchMedia("(prefers-color-scheme: dark)");
@@ -64,10 +66,13 @@ export async function createEditor(place, { onChange, onRun }) {
   const editor = monaco.editor.create(place, {
     model: null, theme: themeNow(), automaticLayout: true, minimap: { enabled: false }, fontSize: 12.5, wordWrap: "on", wrappingIndent: "indent",
     scrollBeyondLastLine: false, lineNumbersMinChars: 3, folding: false, stickyScroll: { enabled: false }, editContext: false,
+    fixedOverflowWidgets: true, wordBasedSuggestions: "off", acceptSuggestionOnEnter: "smart",
     ariaLabel: "Source text. Press Escape to leave it.",
   });
   const marks = editor.createDecorationsCollection();
   editor.onDidChangeModelContent(() => onChange(editor.getValue()));
+  // The list of mistakes takes its room from the editor, perhaps from the line that is being typed.
+  editor.onDidLayoutChange(() => editor.hasTextFocus() && editor.revealPosition(editor.getPosition()));
   editor.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.Enter, onRun);
   editor.addCommand(monaco.KeyCode.Escape, () => place.parentElement?.querySelector("button")?.focus(), "!suggestWidgetVisible && !findWidgetVisible");
   /** @type {Map<string, Untyped>} By path. Each keeps the history of its edits. */
@@ -78,6 +83,7 @@ export async function createEditor(place, { onChange, onRun }) {
     show(path, text, readOnly) {
       const language = LANGUAGES.get(path.replace(/.*\./, "").toLowerCase()) ?? "plaintext";
       if (!models.has(path)) models.set(path, monaco.editor.createModel(text, language));
+      if (ask && !readOnly) helpers.set(models.get(path), { file: path, ask });
       editor.setModel(models.get(path));
       editor.updateOptions({ readOnly });
     },

@@ -30,7 +30,7 @@ export class Sources {
   #followsRun = true;
   #listeners;
 
-  /** @param {{onChange: () => void, onRun: () => void}} listeners */
+  /** @param {{onChange: () => void, onRun: () => void, ask: import("./editor-help.js").Ask}} listeners */
   constructor(listeners) {
     this.#listeners = listeners;
   }
