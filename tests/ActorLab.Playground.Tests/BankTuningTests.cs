@@ -13,7 +13,7 @@ public sealed class BankTuningTests
     public void They_win_over_the_settings_of_the_bank()
     {
         var tuning = BankTuning.Parse("seed-nodes=n2 downing-provider-class=none gossip-interval=300ms", Nodes);
-        var cluster = new NodeSettings(null).For("n1", Nodes, tuning).GetConfig("akka.cluster");
+        var cluster = new BranchSettings(new NodeSettings(null, new BranchRules())).For("n1", Nodes, tuning).GetConfig("akka.cluster");
         Assert.Equal(["akka.tcp://bank@n2:2552"], cluster.GetStringList("seed-nodes"));
         Assert.Equal("", cluster.GetString("downing-provider-class"));
         Assert.Equal(TimeSpan.FromMilliseconds(300), cluster.GetTimeSpan("gossip-interval"));

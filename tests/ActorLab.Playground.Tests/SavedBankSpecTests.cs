@@ -58,7 +58,7 @@ public sealed class SavedBankSpecTests
             akka.cluster.roles = [front]
             n2.akka.cluster { roles = [back, audit], gossip-interval = 500ms }
             n5.akka.cluster.roles = [late]
-            """);
+            """, new BranchRules());
         var spec = ClusterSpec.WithSettings(Played(BankProperties.Writes), settings).ToSpec(Two);
         Assert.Matches("""(?s) Config = .*roles = \[front].*NodeConfig.*\[n2] = .*"akka.cluster.roles = \[back, audit]",""", spec.Text);
         Assert.Equal(["the setting n5.akka.cluster.roles"], spec.LeftOut);

@@ -43,7 +43,10 @@ internal sealed class ProgramApplication : IPageApplication
         ? $"Your program, with the clients and checks of {manifest.Type}."
         : "Your program.";
 
-    public NodeSettings SettingsOf(string? hocon) => new(hocon, hasOwnCode: true, usual: "");
+    public NodeSettings SettingsOf(string? hocon) => new(hocon, new SettingRules
+    {
+        KeepsAddresses = _program.Manifest is null && (_program.Nodes.Count > 1 || _program.NeedsOwnAddresses),
+    });
 
     public IApplicationRun Begin(LiveCluster cluster) => new ProgramRun(cluster, _program);
 

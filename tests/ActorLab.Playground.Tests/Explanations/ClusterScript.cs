@@ -17,9 +17,6 @@ internal sealed record ClusterScript(int Nodes, string Settings, int Seconds, pa
 {
     public int Seed { get; init; } = 1;
 
-    /// <summary>Whether the strategy is <c>lease-majority</c>, which the page refuses in a reader's settings.</summary>
-    public bool UsesLease { get; init; }
-
     public override string ToString() => System.Text.Json.JsonSerializer.Serialize(this);
 
     /// <summary>Only for the <see cref="ClusterProcess"/>.</summary>
@@ -27,13 +24,7 @@ internal sealed record ClusterScript(int Nodes, string Settings, int Seconds, pa
     {
         var setup = new ClusterSetup(Seed, Nodes, Accounts: 30, Rate: 4, $"{BankSettings.Editable}\n{Settings}");
         var run = new ClusterRun(setup, new BranchApplication(), _ => { });
-        MemoryLease.Reset();
-        if (UsesLease)
-        {
-            run.Settings.Used.AddRange(MemoryLease.AkkaSettings);
-        }
-
-        var truth = new TruthCheck();
+        var truth = new TruthCheck(run.Leases);
         var transcript = new List<string>();
         var waiting = new Queue<TypedLine>(Lines);
         while (run.Now.Time < Seconds * 1e6 && run.Now.Ending is null)

@@ -8,6 +8,11 @@ public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper o
 {
     private const string Resolver = "akka.cluster.split-brain-resolver";
 
+    private const string LeaseMajority = $"""
+        {Resolver}.active-strategy = lease-majority
+        {Resolver}.lease-majority.lease-implementation = akka.coordination.lease.kubernetes
+        """;
+
     [Fact]
     public async Task Two_crashes_in_a_row_are_no_broken_link() => Assert.Matches(
         "event: n1 .* downs n4, n5. n5 is unreachable itself, but its last report, that it cannot reach n4, still stands.",
@@ -21,7 +26,33 @@ public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper o
     [Fact]
     public async Task Under_lease_majority_each_side_says_whether_it_got_the_lease() => Assert.Matches(
         "(?s)n2 cannot reach n1; its side got the lease.*n1 .*Its side did not get the lease",
-        await Transcript(new(3, "", 45, new TypedLine(12, "partition isolate n1")) { UsesLease = true }));
+        await Transcript(new(3, LeaseMajority, 45, new TypedLine(12, "partition isolate n1"))));
+
+    [Fact]
+    public async Task A_minority_survives_if_only_it_reaches_the_lease() => Assert.Matches(
+        "(?s)prints: .*lease.*n2 and n3 are cut off from the store of the leases.*n1 cannot reach n2, n3; its side got the lease"
+        + ".*n2 .*Its side did not get the lease",
+        await Transcript(new(3, LeaseMajority, 50, new(12, "partition split n1,lease|n2,n3"), new(13, "partition show"))));
+
+    [Fact]
+    public async Task Shards_stop_when_their_lease_is_lost_and_return_with_it() => Assert.Matches(
+        "(?s)cut off from the store of the leases.*buffer.*types: partition heal.*The cluster has nothing to wait for",
+        await Transcript(new(
+            3, """
+            akka.cluster.sharding { use-lease = shards, lease-retry-interval = 1s }
+            shards { heartbeat-timeout = 6s, heartbeat-interval = 1s, lease-operation-timeout = 1s }
+            """, 45, new(12, "partition isolate lease"), new(30, "partition heal"))));
+
+    [Theory]
+    [InlineData("bank restart", true)]
+    [InlineData("bank restart --fresh", false)]
+    public async Task A_remembered_entity_returns_after_all_nodes_have_restarted(string restart, bool returns)
+    {
+        var transcript = await Transcript(new(
+            3, "akka.cluster.sharding.remember-entities = on", 61,
+            new(12, "bank deposit zed 5"), new(15, restart), new(60, "cluster-sharding follow-entity accounts zed")));
+        Assert.Matches(returns ? @"zed lives on n\d" : "zed lives on no node", transcript);
+    }
 
     [Fact]
     public async Task The_countdown_names_the_role_and_the_rule_for_ties() => Assert.Matches(

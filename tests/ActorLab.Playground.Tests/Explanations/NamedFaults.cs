@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Tests.Playground;
 
 /// <summary>Requires that a sentence names no fault that was not injected.</summary>
-internal sealed class NamedFaults
+internal sealed class NamedFaults(LeaseStore leases)
 {
     /// <summary>One name, or several such as <c>n1, n2 and n3</c>.</summary>
     public const string Names = @"n\d(?:(?:, | and )n\d)*";
@@ -49,8 +49,8 @@ internal sealed class NamedFaults
             ($"yet ({Names}) ha(?:s|ve) seen", node => _onBadLinks.Contains(node) || _stalled.Count > 0, "no link of it was disturbed"),
             ($"(?:sees|no heartbeat from|cannot reach) ({Names})(?: as unreachable| for|;|, still)",
                 node => IsTroubled(node) || IsSpeakerTroubled(), "nothing happened to it"),
-            (@"^(n\d) .*got the lease", MemoryLease.Winners.Contains, "it did not get the lease"),
-            (@"^(n\d) .*did not get the lease", MemoryLease.Losers.Contains, "it was not refused the lease"),
+            (@"^(n\d) .*got the lease", leases.Granted.Contains, "it did not get the lease"),
+            (@"^(n\d) .*did not get the lease", leases.Denied.Contains, "it was not refused the lease"),
         ];
         foreach (var (pattern, isTrue, objection) in claims)
         {

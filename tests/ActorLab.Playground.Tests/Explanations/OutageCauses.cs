@@ -22,7 +22,7 @@ internal sealed class OutageCauses(TruthScore score)
 
     private const string OfAny = "as unreachable|no heartbeat from|still counts as reachable|all nodes have ended|separate clusters|"
         + "cannot join|forms a new (one|cluster)|no running node is a member|is paused|Down, and will shut down|shutting down, but still|"
-        + "the journal|disturbs packets|does not answer the lab|No member of a cluster answers";
+        + "the journal|store of the leases|disturbs packets|does not answer the lab|No member of a cluster answers";
 
     private const string OfSingleton = @"[^.]*\. (n\d (takes over|offers it)|It (needs|can move|belongs)|They ask|There was no hand-over)";
 

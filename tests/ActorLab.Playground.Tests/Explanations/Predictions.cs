@@ -18,6 +18,9 @@ internal sealed class Predictions(TruthScore score)
     /// <summary>Akka lets a minority wait this long before it asks for the lease.</summary>
     private const long LeaseDelay = 2 * Second;
 
+    /// <summary>A node that cannot reach the lease's store waits this long for its answer.</summary>
+    private const long LeaseTimeout = 5 * Second;
+
     private const string When = @"(?:in (?<seconds>\d+) s|now)";
 
     private readonly List<Prediction> _open = [];
@@ -49,7 +52,8 @@ internal sealed class Predictions(TruthScore score)
             var downs = NamedFaults.In($"{plan.Groups["plan"]} {plan.Groups["rest"]}".Split(" downs ")[^1]);
             var isLease = text.Contains("competes for the lease", StringComparison.Ordinal);
             var mayRace = text.Contains("It must be quick", StringComparison.Ordinal);
-            return Of(plan, [node], AkkaEventKind.Decision, isLease ? LeaseDelay : 0, told =>
+            var leaseDelay = LeaseDelay + (moment.Faults.Cuts.Any(Workbench.LeaseLinks.Has) ? LeaseTimeout : 0);
+            return Of(plan, [node], AkkaEventKind.Decision, isLease ? leaseDelay : 0, told =>
                 (mayRace && told.Contains(ResolverSentences.Instability, StringComparison.Ordinal))
                 || (isLease && told.Contains("did not get the lease", StringComparison.Ordinal))
                 || DownedIn(told).SequenceEqual(downs));

@@ -4,9 +4,8 @@ namespace ActorLab.Tests.Playground;
 internal static class RandomScripts
 {
     private const string Resolver = "akka.cluster.split-brain-resolver";
-    private const string Lease = "lease-majority";
 
-    private static readonly string[] Strategies = ["keep-majority", "keep-oldest", "static-quorum", Lease, "down-all"];
+    private static readonly string[] Strategies = ["keep-majority", "keep-oldest", "static-quorum", "lease-majority", "down-all"];
 
     public static ClusterScript Of(int seed)
     {
@@ -31,11 +30,7 @@ internal static class RandomScripts
 
         var strategy = Strategies[seed % Strategies.Length];
         var settings = Settings(random, nodes, strategy).Append($"{Resolver}.stable-after = {stableAfter}s");
-        return new ClusterScript(nodes, string.Join('\n', settings), (int)lines[^1].At + tail, [.. lines])
-        {
-            Seed = seed,
-            UsesLease = strategy == Lease,
-        };
+        return new ClusterScript(nodes, string.Join('\n', settings), (int)lines[^1].At + tail, [.. lines]) { Seed = seed };
     }
 
     private static string[] Healing(int nodes)
@@ -46,7 +41,8 @@ internal static class RandomScripts
 
     private static IEnumerable<string> Settings(Random random, int nodes, string strategy)
     {
-        yield return strategy == Lease ? "" : $"{Resolver}.active-strategy = {strategy}";
+        yield return $"{Resolver}.active-strategy = {strategy}";
+        yield return $"{Resolver}.lease-majority.lease-implementation = akka.coordination.lease.kubernetes";
         yield return $"{Resolver}.static-quorum.quorum-size = {(random.Next(4) == 0 ? 1 + random.Next(nodes) : (nodes / 2) + 1)}";
         yield return $"{Resolver}.keep-oldest.down-if-alone = {(random.Next(3) == 0 ? "off" : "on")}";
         if (random.Next(2) == 0)

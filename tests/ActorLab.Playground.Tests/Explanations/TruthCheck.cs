@@ -22,12 +22,13 @@ internal sealed class TruthCheck
 {
     private readonly HashSet<string> _read = [];
     private readonly HashSet<string> _wrong = [];
-    private readonly NamedFaults _faults = new();
+    private readonly NamedFaults _faults;
     private readonly Predictions _predictions;
     private readonly OutageCauses _outages;
 
-    public TruthCheck()
+    public TruthCheck(LeaseStore leases)
     {
+        _faults = new NamedFaults(leases);
         _predictions = new Predictions(Score);
         _outages = new OutageCauses(Score);
     }

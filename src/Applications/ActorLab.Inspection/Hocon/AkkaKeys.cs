@@ -1,5 +1,6 @@
 using ActorLab.Console;
 using Akka.Configuration;
+using Akka.Configuration.Hocon;
 
 namespace ActorLab.Applications;
 
@@ -20,7 +21,10 @@ internal static class AkkaKeys
         .WithFallback(ConfigurationFactory.FromResource<Akka.Cluster.Cluster>("Akka.Cluster.Configuration.Cluster.conf"))
         .WithFallback(ConfigurationFactory.FromResource<Akka.Remote.RemoteSettings>("Akka.Remote.Configuration.Remote.conf"))
         .WithFallback(Akka.Persistence.Persistence.DefaultConfig())
+        .WithFallback(Akka.Coordination.LeaseProvider.DefaultConfig())
         .WithFallback(ConfigurationFactory.Default());
+
+    private static ILookup<string, string[]> PathsByName => field ??= PathsIn(Defaults.Root, []).ToLookup(path => path[^1]);
 
     /// <summary>Sharding's replicator takes all the settings of Distributed Data.</summary>
     public static bool IsKnown(string path) => HasDefault(path) || HasDefault(path.Replace(".sharding.distributed-", ".distributed-"))
@@ -40,29 +44,66 @@ internal static class AkkaKeys
             : throw new BadInput($"{Core.SafeText.Shorten(path, 100)} has no default. {Suggestion(path)}");
     }
 
-    /// <summary>Looks among the neighbours of the first part that is unknown.</summary>
+    /// <summary>A sentence about a path that Akka does not know.</summary>
     public static string Suggestion(string path)
+    {
+        if (Meant(path) is { } meant)
+        {
+            return $"Did you mean {meant}?";
+        }
+
+        if (EntryIn(path) is var (_, _, keys))
+        {
+            return $"Such a section has only {string.Join(", ", keys)}.";
+        }
+
+        return Defaults.HasPath(path)
+            ? "In Akka it is a section, and has no value of its own."
+            : "Akka's default settings have no such key.";
+    }
+
+    /// <summary>The right spelling of the part that is misspelt, or the whole path of a key that stands in the wrong section.</summary>
+    /// <returns>Null if Akka has no such key either.</returns>
+    public static string? Meant(string path)
     {
         if (EntryIn(path) is var (_, key, keys))
         {
-            var meant = MisspeltPhase(path) ?? Suggest.Nearest(key, keys);
-            return meant is null ? $"Such a section has only {string.Join(", ", keys)}." : $"Did you mean {meant}?";
+            return MisspeltPhase(path) ?? Suggest.Nearest(key, keys);
         }
 
+        var steps = path.Split('.');
         var section = Defaults.Root;
-        foreach (var name in path.Split('.'))
+        foreach (var (index, name) in steps.Index())
         {
             if (section.GetObject()?.GetKey(name) is not { } inner)
             {
                 var nearest = Suggest.Nearest(name, section.GetObject()?.Items.Keys.ToList() ?? []);
-                return nearest is null ? "Akka's default settings have no such key." : $"Did you mean {nearest}?";
+                var corrected = string.Join('.', [.. steps[..index], nearest, .. steps[(index + 1)..]]);
+                return nearest is not null && IsKnown(corrected) ? nearest : Moved(steps);
             }
 
             section = inner;
         }
 
-        return "In Akka it is a section, and has no value of its own.";
+        return null;
     }
+
+    /// <summary>Of the keys with the same name, the one whose path has the most sections in common, and the fewest others.</summary>
+    private static string? Moved(string[] steps)
+    {
+        if (steps is ["akka", "cluster", var role, "min-nr-of-members"] && !Defaults.HasPath($"akka.cluster.{role}"))
+        {
+            return $"akka.cluster.role.{role}.min-nr-of-members";
+        }
+
+        var namesakes = PathsByName[steps[^1]].ToList();
+        return namesakes.Where(known => namesakes.Count == 1 || known.Intersect(steps).Count() > 2)
+            .OrderByDescending(known => known.Intersect(steps).Count()).ThenBy(known => known.Length)
+            .Select(known => string.Join('.', known)).FirstOrDefault();
+    }
+
+    private static IEnumerable<string[]> PathsIn(HoconValue value, string[] path) =>
+        value.GetObject()?.Items.SelectMany(item => PathsIn(item.Value, [.. path, item.Key])) ?? [path];
 
     /// <returns>Null unless the path lies in one of the <see cref="OpenSections"/>.</returns>
     private static (string Name, string Key, List<string> Keys)? EntryIn(string path)

@@ -5,13 +5,19 @@ using Akka.Configuration.Hocon;
 
 namespace ActorLab.Applications;
 
+/// <summary>Something that Akka reads without complaint, but hardly as it was meant.</summary>
+/// <param name="Line">In the reader's text.</param>
+/// <param name="Clause">Without a capital or a full stop.</param>
+internal sealed record HoconHint(int Line, string Clause);
+
 /// <summary>
-/// Finds the line of each key and of the first mistake, with Akka's tokenizer. Akka's parser names no lines, silently stops at a stray
-/// brace, and never returns from some unclosed lists, so it only gets a text that has passed here.
+/// Finds the line of each key. Akka's parser decides what is valid, but it names no lines, so this takes the same steps with the same
+/// tokenizer. It refuses only what that parser would refuse, or would never return from. What the parser passes over becomes a hint.
 /// </summary>
 internal sealed class HoconOutline
 {
     private const int MaxDepth = 30;
+    private const int MaxHints = 20;
 
     /// <summary>Each substitution can double a value.</summary>
     private const int MaxExpansions = 2_000;
@@ -23,7 +29,7 @@ internal sealed class HoconOutline
     private readonly bool _mayInclude;
     private int _expansions;
 
-    /// <exception cref="Console.BadInput">It is not HOCON that Akka reads as it is written.</exception>
+    /// <exception cref="Console.BadInput">Akka cannot read it.</exception>
     public HoconOutline(string text, bool mayInclude = false)
     {
         _mayInclude = mayInclude;
@@ -35,17 +41,23 @@ internal sealed class HoconOutline
         }
         catch (ConfigurationException)
         {
-            throw HoconText.Mistake(Line, "a value with : or = in it needs double quotes");
+            throw Refusal(Line, "a value with : or = in it needs double quotes");
+        }
+        catch (FormatException error) when (error.Message.StartsWith("Unknown token", StringComparison.Ordinal))
+        {
+            throw Refusal(Line, $"{_tokens.Peek()} cannot stand here without double quotes");
         }
         catch (Exception error) when (error is FormatException or ArgumentException)
         {
-            throw HoconText.Mistake(Line, @"a backslash in quotes must be doubled, or begin an escape such as \n");
+            throw Refusal(Line, @"a backslash in quotes must be doubled, or begin an escape such as \n");
         }
 
         _substitutions.ForEach(substitution => Expand(substitution, 0));
     }
 
     public bool HasIncludes { get; private set; }
+
+    public List<HoconHint> Hints { get; } = [];
 
     private int Position => AkkaInternals.HoconPosition.Get<int>(_tokens);
 
@@ -67,98 +79,133 @@ internal sealed class HoconOutline
     public int LineOf(string path) =>
         _lines.TryGetValue(path, out var line) || !path.Contains('.') ? line : LineOf(path[..path.LastIndexOf('.')]);
 
+    /// <summary>Has Akka's parser read the text, which must have no includes.</summary>
+    /// <exception cref="Console.BadInput">It refuses the text.</exception>
+    public HoconValue Parse()
+    {
+        try
+        {
+            return ConfigurationFactory.ParseString(_text).Root;
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            throw _substitutions.Find(substitution => !_lines.ContainsKey(substitution.Target)) is var (_, target, line)
+                ? Refusal(line, $"{Shown(target)} is not set in this text, and Akka.NET looks nowhere else")
+                : Refusal(Line, $"Akka cannot read the settings ({SafeText.Shorten(error.Message.Split('\n')[0], 200).TrimEnd('.')})");
+        }
+    }
+
+    private static string Shown(string target) => $"${{{SafeText.Shorten(target, 100)}}}";
+
     private void ReadRoot()
     {
         _tokens.PullWhitespaceAndComments();
-        if (_tokens.IsObjectStart())
+        var hasBraces = _tokens.IsObjectStart();
+        var isClosed = ReadFields("", 0, isOne: false);
+        var line = Line;
+        _tokens.PullWhitespaceAndComments();
+        if (isClosed && !hasBraces)
         {
-            ReadObject("", 0);
-            _tokens.PullWhitespaceAndComments();
+            Hint(line, _tokens.EoF ? "this } closes nothing" : "this } closes nothing, and Akka ignores everything after it");
         }
-        else
+        else if (!_tokens.EoF)
         {
-            ReadFields("", 0);
+            Hint(Line, "Akka ignores everything from here on");
         }
-
-        Require(_tokens.EoF, _tokens.IsEndOfObject() ? "this } closes nothing" : "Akka would ignore everything from here on");
     }
 
+    /// <summary>Its opening brace has been read.</summary>
     private void ReadObject(string path, int depth)
     {
         var line = Line;
-        _tokens.Take();
-        ReadFields(path, depth);
-        if (_tokens.Take() != '}')
+        if (!ReadFields(path, depth, isOne: false))
         {
-            throw HoconText.Mistake(line, "this { is never closed");
+            Hint(line, "this { is never closed");
         }
     }
 
-    private void ReadFields(string path, int depth)
-    {
-        for (_tokens.PullWhitespaceAndComments(); !_tokens.EoF && !_tokens.IsEndOfObject(); _tokens.PullWhitespaceAndComments())
-        {
-            if (_tokens.IsInclude())
-            {
-                Require(_mayInclude, "these settings cannot include a file, so paste its text here");
-                _tokens.PullInclude();
-                HasIncludes = true;
-                continue;
-            }
-
-            ReadField(path, depth + 1);
-        }
-    }
-
-    private void ReadField(string section, int depth)
+    /// <summary>Akka skips any other token before a key. That is why <c>role.["clerk"].min-nr-of-members</c> works.</summary>
+    /// <returns>Whether a closing brace has ended them.</returns>
+    private bool ReadFields(string section, int depth, bool isOne)
     {
         Require(depth < MaxDepth, $"settings may be nested at most {MaxDepth} deep");
-        Require(_tokens.IsStartOfQuotedText() || _tokens.IsUnquotedKeyStart(), $"{_tokens.Peek()} cannot stand here without double quotes");
-        var line = Line;
-        var key = _tokens.PullNext().Value;
-        var path = Join(section, key);
-        _lines[path] = line;
-        _tokens.PullWhitespaceAndComments();
-        if (key.Contains('\n') || key.EndsWith('+') || _tokens.Peek() is not ('.' or '{' or '=' or ':'))
+        for (_tokens.PullWhitespaceAndComments(); !_tokens.EoF; _tokens.PullWhitespaceAndComments())
         {
-            throw HoconText.Mistake(line, $"{SafeText.Shorten(key.Split('\n', ' ')[0], 60)} must be followed by = or {{");
+            var line = Line;
+            var token = _tokens.PullNext();
+            if (token.Type == TokenType.ObjectEnd)
+            {
+                return true;
+            }
+
+            if (token.Type == TokenType.Include)
+            {
+                Require(_mayInclude, "these settings cannot include a file, so paste its text here");
+                HasIncludes = true;
+            }
+            else if (token.Type == TokenType.Key)
+            {
+                ReadField(Join(section, token.Value), token.Value, line, depth + 1);
+                if (isOne)
+                {
+                    break;
+                }
+            }
         }
 
-        if (_tokens.IsObjectStart())
+        return false;
+    }
+
+    private void ReadField(string path, string key, int line, int depth)
+    {
+        _lines[path] = line;
+        _tokens.PullWhitespaceAndComments();
+        if (key.Contains('\n') || key.EndsWith('+') || _tokens.Peek() is not ('.' or '{' or '=' or ':' or ']'))
         {
-            ReadObject(path, depth);
+            Hint(line, $"{SafeText.Shorten(key.Split('\n', ' ')[0], 60)} must be followed by = or {{");
         }
-        else if (_tokens.Take() == '.')
+
+        while (!_tokens.EoF)
         {
-            ReadField(path, depth + 1);
-        }
-        else
-        {
-            _tokens.PullWhitespaceAndComments();
-            var isOnLaterLine = Line > line && _tokens.Peek() is not ('{' or '[' or '"');
-            if (isOnLaterLine || !ReadValue(path, depth))
+            switch (_tokens.PullNext().Type)
             {
-                throw HoconText.Mistake(line, $"{SafeText.Shorten(key, 60)} has no value");
+                case TokenType.Dot:
+                    ReadFields(path, depth, isOne: true);
+                    return;
+                case TokenType.ObjectStart:
+                    ReadObject(path, depth);
+                    return;
+                case TokenType.Assign:
+                    _tokens.PullWhitespaceAndComments();
+                    if (_tokens.EoF || _tokens.Peek() is '}' or ',' || (Line > line && _tokens.Peek() is not ('{' or '[' or '"')))
+                    {
+                        Hint(line, $"{SafeText.Shorten(key, 60)} has no value");
+                    }
+
+                    ReadValue(path, depth);
+                    return;
+                default:
+                    break; // Akka skips it.
             }
         }
     }
 
-    /// <summary>Returns false if no value begins here.</summary>
+    /// <summary>Returns false if there was nothing to read.</summary>
     private bool ReadValue(string path, int depth)
     {
         var start = Position;
+        _tokens.PullWhitespaceAndComments();
         while (ReadPartOfValue(path, depth))
         {
             _tokens.PullSpaceOrTab();
         }
 
-        var hasValue = Position > start;
         if (_tokens.IsComma())
         {
             _tokens.Take();
         }
 
-        return hasValue;
+        return Position > start;
     }
 
     private bool ReadPartOfValue(string path, int depth)
@@ -166,6 +213,7 @@ internal sealed class HoconOutline
         var line = Line;
         if (_tokens.IsObjectStart())
         {
+            _tokens.Take();
             ReadObject(path, depth);
         }
         else if (_tokens.IsArrayStart())
@@ -175,7 +223,9 @@ internal sealed class HoconOutline
         else if (_tokens.IsSubstitutionStart())
         {
             Require(!_tokens.Matches("${?"), "Akka.NET has no optional substitutions, so write the value here");
-            _substitutions.Add(new Substitution(path, _tokens.PullSubstitution().Value, line));
+            var steps = _tokens.PullSubstitution().Value.Split('.', StringSplitOptions.RemoveEmptyEntries);
+            Require(steps.Length > 0, "${ must be followed by the path of a key");
+            _substitutions.Add(new Substitution(path, steps.Aggregate("", Join), line));
         }
         else if (_tokens.IsStartOfQuotedText() || _tokens.IsStartSimpleValue())
         {
@@ -183,7 +233,7 @@ internal sealed class HoconOutline
             _tokens.PullValue();
             if (_tokens.EoF || (Line > line && !maySpanLines))
             {
-                throw HoconText.Mistake(line, "a double quote is never closed");
+                Hint(line, "a double quote is never closed");
             }
         }
         else
@@ -199,43 +249,54 @@ internal sealed class HoconOutline
         Require(depth < MaxDepth, $"settings may be nested at most {MaxDepth} deep");
         var line = Line;
         _tokens.Take();
-        do
+        while (!_tokens.EoF && !_tokens.IsArrayEnd())
         {
+            if (!ReadValue(path, depth))
+            {
+                throw Refusal(line, "this [ is never closed"); // Akka would try again for ever.
+            }
+
             _tokens.PullWhitespaceAndComments();
         }
-        while (ReadValue(path, depth));
 
         if (_tokens.Take() != ']')
         {
-            throw HoconText.Mistake(line, "this [ is never closed");
+            Hint(line, "this [ is never closed");
         }
     }
 
     private void Expand(Substitution substitution, int depth)
     {
         var (_, target, line) = substitution;
-        var shown = $"${{{SafeText.Shorten(target, 100)}}}";
-        if (!_lines.ContainsKey(target) && !HasIncludes)
-        {
-            throw HoconText.Mistake(line, $"{shown} is not set in this text, and Akka.NET looks nowhere else");
-        }
-
         if (depth == MaxDepth || ++_expansions > MaxExpansions)
         {
-            throw HoconText.Mistake(line, $"{shown} refers to itself, or to more than {MaxExpansions:N0} other substitutions");
+            throw Refusal(line, $"{Shown(target)} refers to itself, or to more than {MaxExpansions:N0} other substitutions");
         }
 
-        foreach (var inner in _substitutions.Where(other => IsIn(other.Path, target)))
+        foreach (var inner in _substitutions.Where(other => IsIn(other.Path, target) || IsIn(target, other.Path)))
         {
             Expand(inner, depth + 1);
         }
     }
 
+    private void Hint(int line, string clause)
+    {
+        if (Hints.Count < MaxHints)
+        {
+            Hints.Add(new HoconHint(line, clause));
+        }
+    }
+
+    /// <summary>An earlier slip is the likelier cause.</summary>
+    private Console.BadInput Refusal(int line, string clause) => Hints.Find(hint => hint.Line <= line) is { } earlier
+        ? HoconText.Mistake(earlier.Line, earlier.Clause)
+        : HoconText.Mistake(line, clause);
+
     private void Require(bool holds, string clause)
     {
         if (!holds)
         {
-            throw HoconText.Mistake(Line, clause);
+            throw Refusal(Line, clause);
         }
     }
 

@@ -12,13 +12,11 @@ internal sealed record HoconSetting(string? Node, string Path, string Value, int
 {
     public string Key => Node is null ? Path : $"{Node}.{Path}";
 
-    /// <exception cref="Console.BadInput">It is not HOCON.</exception>
-    public static List<HoconSetting> AllIn(string pasted)
+    /// <exception cref="Console.BadInput">Akka's parser refuses the text.</exception>
+    public static List<HoconSetting> AllIn(HoconOutline outline)
     {
-        var text = HoconText.In(pasted);
-        var outline = new HoconOutline(text);
         var settings = new List<HoconSetting>();
-        Add("", ConfigurationFactory.ParseString(text).Root);
+        Add("", outline.Parse());
         return settings;
 
         void Add(string key, HoconValue value)
@@ -29,6 +27,10 @@ internal sealed record HoconSetting(string? Node, string Path, string Value, int
                 {
                     Add(HoconOutline.Join(key, name), inner);
                 }
+            }
+            else if (value.Values.Count == 0)
+            {
+                return; // The outline has a hint for it.
             }
             else if (key.Split('.', 2) is [['n', >= '1' and <= '9'] node, var path])
             {
@@ -46,13 +48,19 @@ internal sealed record HoconSetting(string? Node, string Path, string Value, int
 
     public static string TextOf(HoconValue value)
     {
+        if (value.GetObject() is { } item)
+        {
+            return $"{{{string.Join(", ", item.Items.Select(field => $"{HoconOutline.Join("", field.Key)} = {TextOf(field.Value)}"))}}}";
+        }
+
         if (!value.IsString())
         {
-            return $"[{string.Join(", ", value.GetArray().Where(item => !item.IsEmpty).Select(TextOf))}]";
+            return $"[{string.Join(", ", value.GetArray().Where(inner => inner.Values.Count > 0).Select(TextOf))}]";
         }
 
         var text = value.GetString() ?? "null";
-        var isPlain = text.Length > 0 && text.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '.' or ' ');
+        var isPlain = text is [not ' ', ..] and [.., not ' ']
+            && text.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '.' or ' ');
         return isPlain ? text : HoconOutline.Quote(text);
     }
 }

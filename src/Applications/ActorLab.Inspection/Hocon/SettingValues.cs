@@ -13,10 +13,12 @@ namespace ActorLab.Applications;
 /// <summary>Has Akka read the values before a node starts, so that its refusal gets a line.</summary>
 internal static class SettingValues
 {
+    /// <param name="settings">Of one node.</param>
+    /// <param name="hasLease">Whether the host has a lease for <c>lease-majority</c>.</param>
     /// <exception cref="Console.BadInput">Akka refuses one of them.</exception>
-    public static void Require(List<HoconSetting> settings)
+    public static void Require(List<HoconSetting> settings, bool hasLease = false)
     {
-        if (RefusalOf(settings) is not { } refusal)
+        if (RefusalOf(settings, hasLease) is not { } refusal)
         {
             return;
         }
@@ -27,7 +29,7 @@ internal static class SettingValues
         while (refused - accepted > 1)
         {
             var middle = (accepted + refused) / 2;
-            if (RefusalOf(settings[..middle]) == refusal)
+            if (RefusalOf(settings[..middle], hasLease) == refusal)
             {
                 refused = middle;
             }
@@ -42,11 +44,11 @@ internal static class SettingValues
         throw HoconText.Mistake(wrong.Line, $"{shown} cannot be used ({SafeText.Shorten(refusal, 250).TrimEnd('.')})");
     }
 
-    private static string? RefusalOf(List<HoconSetting> settings)
+    private static string? RefusalOf(List<HoconSetting> settings, bool hasLease)
     {
         try
         {
-            Read(new Agent.FlatConfig(HoconSetting.ToConfig(settings).WithFallback(AkkaKeys.Defaults)));
+            Read(new Agent.FlatConfig(HoconSetting.ToConfig(settings).WithFallback(AkkaKeys.Defaults)), hasLease);
             return null;
         }
         catch (Exception error) when (error is not OutOfMemoryException)
@@ -55,7 +57,7 @@ internal static class SettingValues
         }
     }
 
-    private static void Read(Config config)
+    private static void Read(Config config, bool hasLease)
     {
         var section = config.GetConfig("akka.cluster");
         var cluster = new ClusterSettings(config, systemName: "any");
@@ -73,11 +75,11 @@ internal static class SettingValues
         _ = DistributedPubSubSettings.Create(section.GetConfig("pub-sub"));
         if (cluster.DowningProviderType == typeof(SplitBrainResolverProvider))
         {
-            ReadResolver(config);
+            ReadResolver(config, hasLease);
         }
     }
 
-    private static void ReadResolver(Config config)
+    private static void ReadResolver(Config config, bool hasLease)
     {
         var resolver = new SplitBrainResolverSettings(config);
         switch (resolver.DowningStrategy)
@@ -91,8 +93,14 @@ internal static class SettingValues
             case SplitBrainResolverSettings.KeepOldestName:
                 _ = resolver.KeepOldestSettings;
                 break;
-            case SplitBrainResolverSettings.LeaseMajorityName:
+            case SplitBrainResolverSettings.LeaseMajorityName when !hasLease:
                 throw new ConfigurationException("it needs a lease outside the cluster, which the bank does not have");
+            case SplitBrainResolverSettings.LeaseMajorityName
+                when string.IsNullOrEmpty(config.GetString("akka.cluster.split-brain-resolver.lease-majority.lease-implementation")):
+                throw new ConfigurationException("it needs lease-majority.lease-implementation, the name of a section");
+            case SplitBrainResolverSettings.LeaseMajorityName:
+                _ = resolver.LeaseMajoritySettings;
+                break;
             default:
                 break; // The others have no settings that can be wrong.
         }

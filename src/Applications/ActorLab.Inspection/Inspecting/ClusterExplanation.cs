@@ -82,7 +82,8 @@ internal static class ClusterExplanation
         var ofLease = faults.Cuts.Where(Workbench.LeaseLinks.Has).SelectMany(cut => new[] { cut.From.Name, cut.To.Name });
         if (living.Intersect(ofLease).ToList() is [_, ..] cutOff)
         {
-            yield return $"{Listed(cutOff, "is", "are")} cut off from the store of the leases, so no lease can be acquired or renewed there.";
+            yield return $"{Listed(cutOff, "is", "are")} cut off from the store of the leases, "
+                + "so no lease can be acquired or renewed there.";
         }
 
         if (!faults.Links.IsEmpty)

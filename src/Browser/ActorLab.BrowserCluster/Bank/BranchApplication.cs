@@ -18,11 +18,14 @@ internal sealed class BranchApplication(byte[]? code = null) : IPageApplication
 
     public SettingFrame[] Parameters => ClusterSetup.Parameters;
 
+    /// <summary>A copy in which the settings' types are looked up. Each run has another.</summary>
+    private System.Reflection.Assembly Own => field ??= OwnAssemblies.LoadAfresh(code!)[0];
+
     public string SummaryOf(ClusterSetup setup) => setup.HasBank
         ? "A small bank: its accounts are sharded, and its tickets a singleton."
         : "Akka's replicator on each node. The commands of crdt change its values.";
 
-    public NodeSettings SettingsOf(string? hocon) => new(hocon, IsOwn);
+    public NodeSettings SettingsOf(string? hocon) => new(hocon, new BranchRules(IsOwn ? () => Own : null));
 
     public IApplicationRun Begin(LiveCluster cluster) => new BranchRun(cluster, new BranchCode(code));
 

@@ -69,7 +69,8 @@ internal sealed class BranchRun : IApplicationRun
     {
         try
         {
-            var settings = _cluster.Settings.For(node.Name, NodeAddresses.Ports.Keys.Take(Setup.Nodes), Tuning);
+            var settings = new BranchSettings(_cluster.Settings, Code.Own)
+                .For(node.Name, NodeAddresses.Ports.Keys.Take(Setup.Nodes), Tuning);
             var system = (ExtendedActorSystem)ActorSystem.Create(BankSettings.SystemName, settings);
             node.Attach(system, _cluster.Judges, Setup.Nodes);
             _own?.Log.Watch(system, node.Name);

@@ -48,7 +48,7 @@ internal static class ClusterSpec
         }
 
         var nodes = NodeId.Range(played.Nodes).Select(node => node.Name).ToList();
-        var unfit = settings.Used.Where(setting => setting.Path == SettingRules.SeedNodes || !nodes.Contains(setting.Node ?? nodes[0]))
+        var unfit = settings.Used.Where(setting => !FitsSpec(setting) || !nodes.Contains(setting.Node ?? nodes[0]))
             .Select(setting => setting.Key).ToList();
         var lines = hocon.Split('\n').Where(line => !unfit.Contains(line.Split(" = ")[0]))
             .ToLookup(line => nodes.Find(node => line.StartsWith($"{node}.", StringComparison.Ordinal)));
@@ -60,4 +60,8 @@ internal static class ClusterSpec
             Steps = [.. unfit.Select(key => new PlayedStep.LeftOut(0, $"the setting {key}")), .. played.Steps],
         };
     }
+
+    /// <summary>A spec's nodes have no lease.</summary>
+    private static bool FitsSpec(Applications.HoconSetting setting) =>
+        setting is { Path: not SettingRules.SeedNodes, Value: not "lease-majority" } && !setting.Path.Split('.', '-').Contains("lease");
 }

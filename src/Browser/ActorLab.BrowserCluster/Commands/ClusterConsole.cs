@@ -46,7 +46,7 @@ internal sealed class ClusterConsole
                 FaultSyntax.List.Doing(c =>
                     c.Table(["node", "process"], now.Akka.Nodes.Select(Cell[] (node) => [node.Name, node.Life.ToWord()]))),
             ]),
-            new Palette("partition", $"{PartitionSyntax.Summary} The store of the leases is called {LeaseLinks.Store}.",
+            new Palette("partition", PartitionSyntax.Summary,
             [
                 .. network.Partitions("n1|n2,n3"), network.Heal,
                 PartitionSyntax.Show.Doing(c =>

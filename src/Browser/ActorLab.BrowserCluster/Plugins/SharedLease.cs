@@ -46,10 +46,13 @@ internal sealed class SharedLease(LeaseSettings settings, ExtendedActorSystem sy
         });
     }
 
+    /// <summary>An owner that has lost the lease does not wait for the store. A shard blocks on this task when it stops.</summary>
     public override Task<bool> Release()
     {
+        var wasHeld = CheckLease();
         _tenure = null;
-        return Request(() => Store.Release(Settings.LeaseName, Settings.OwnerName), _ => { });
+        var released = Request(() => Store.Release(Settings.LeaseName, Settings.OwnerName), _ => { });
+        return wasHeld ? released : Task.FromResult(true);
     }
 
     private void AwaitHeartbeat(Tenure tenure) => _loop.After(Interval, _process, () =>

@@ -43,6 +43,9 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
 
     public NodeSettings Settings { get; }
 
+    /// <summary>As the nodes have left them, which may be at a later moment than the one that is shown.</summary>
+    public LeaseStore Leases => _cluster.Stores.Leases;
+
     public ClusterConsole Commands => CommandsAt(Now);
 
     /// <summary>The nodes at the moment that is shown. To get there, they may have to run again from the start.</summary>

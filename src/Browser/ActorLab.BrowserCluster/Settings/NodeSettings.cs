@@ -1,6 +1,4 @@
-using ActorLab.Agent;
 using ActorLab.Applications;
-using ActorLab.Bank;
 using ActorLab.Lab;
 using Akka.Configuration;
 
@@ -13,78 +11,83 @@ internal sealed class NodeSettings
     private readonly List<HoconSetting> _all;
 
     /// <param name="hocon">Null if it was not edited.</param>
-    /// <param name="hasOwnCode">Whether the reader's own actors run.</param>
-    /// <param name="usual">What <paramref name="hocon"/> is unless it was edited; null for the bank's own.</param>
-    /// <exception cref="Console.BadInput">The text has a mistake, or Akka refuses a value.</exception>
-    public NodeSettings(string? hocon, bool hasOwnCode = false, string? usual = null)
+    /// <param name="rules">Those of the application.</param>
+    /// <exception cref="Console.BadInput">Akka cannot read the text, or refuses a value.</exception>
+    public NodeSettings(string? hocon, SettingRules rules)
     {
+        var outline = new HoconOutline(HoconText.In(hocon ?? rules.Usual));
         _isEdited = hocon is not null;
-        _all = HoconSetting.AllIn(hocon ?? usual ?? BankSettings.Editable);
-        foreach (var setting in _all)
+        _all = HoconSetting.AllIn(outline);
+        if (!_isEdited)
         {
-            if (_isEdited && SettingRules.WhyIgnored(setting, _all, hasOwnCode) is { } ignored)
+            Used.AddRange(_all);
+            return;
+        }
+
+        Ignored.AddRange(outline.Hints.Select(hint => new IgnoredSetting("", hint.Line, IgnoredAs.Doubtful, $"{hint.Clause}.")));
+        foreach (var (setting, remark) in _all.Zip(rules.Judge(_all)))
+        {
+            if (remark is not null)
             {
-                Ignored.Add(ignored);
+                Ignored.Add(remark);
             }
-            else
+
+            if (remark is null or { Kind: IgnoredAs.Doubtful })
             {
                 Used.Add(setting);
             }
         }
 
-        if (_isEdited)
+        foreach (var node in Used.Where(setting => HoconOutline.IsIn(setting.Path, "akka")).Select(setting => setting.Node).Distinct())
         {
-            foreach (var node in Used.Select(setting => setting.Node).Distinct())
-            {
-                SettingValues.Require(UsedBy(node));
-            }
+            var checkable = UsedBy(node).Where(setting => CanBeChecked(setting, rules)).Select(rules.WithTypeNames);
+            SettingValues.Require([.. checkable], hasLease: true);
         }
     }
 
     public List<HoconSetting> Used { get; } = [];
 
+    /// <summary>It also has the hints, and the doubtful ones of <see cref="Used"/>.</summary>
     public List<IgnoredSetting> Ignored { get; } = [];
 
     /// <summary>
-    /// The text for a link; null if it is the bank's own. Comments and ignored keys are left out, so no host, certificate or connection
-    /// string is shared. Secrets in the rest are masked.
+    /// The text for a link; null if it was not edited. Comments and ignored keys are left out. In the rest, passwords, keys and
+    /// connection strings are masked.
     /// </summary>
     public string? ForLink => _isEdited ? string.Concat(Used.Select(setting => $"{setting.Key} = {Masked(setting)}\n")) : null;
 
-    /// <summary>A substitution can copy one of these into a key that takes effect.</summary>
-    private Secrets KnownSecrets => field ??=
-        new(_all.SelectMany(setting => SecretSpellings.PartsOf(setting.Path, setting.Value.Trim('"'), byLooksToo: false)));
+    /// <summary>A substitution can copy one of these into another key.</summary>
+    private Secrets KnownSecrets => field ??= new(_all.SelectMany(SecretsIn));
 
-    /// <summary>All that a node's actor system is created with. Unless the reader names others, the first nodes are the seeds.</summary>
-    public Config For(string node, IEnumerable<string> firstNodes, BankTuning? tuning = null)
-    {
-        List<HoconSetting> own = [SeedsOf(firstNodes), .. UsedBy(node), .. tuning?.Settings ?? []];
-        if (tuning?.Seeds is { } seeds)
-        {
-            own.Add(SeedsOf(seeds));
-        }
+    /// <summary>Those that take effect on a node. Its own come last, so they win.</summary>
+    public List<HoconSetting> UsedBy(string? node) =>
+        [.. Used.Where(setting => setting.Node is null || setting.Node == node).OrderBy(setting => setting.Node is not null)];
 
-        var hocon = new SettingOverrides(HoconSetting.ToConfig(own));
-        StoreOverrides.Apply(hocon, node, _ => false);
-        return new FlatConfig(SettingRules.OfBrowser).WithFallback(hocon.Result).WithFallback(SettingRules.OfBank);
-    }
-
-    /// <summary>Only the reader's settings that take effect on a node.</summary>
+    /// <summary>The same, as Akka takes them.</summary>
     public Config OwnOf(string node) => HoconSetting.ToConfig(UsedBy(node));
 
-    private static HoconSetting SeedsOf(IEnumerable<string> nodes)
+    /// <summary>Durable keys need a store, which comes later. Two strategies need more keys, which a program may have itself.</summary>
+    private static bool CanBeChecked(HoconSetting setting, SettingRules rules) =>
+        !setting.Path.EndsWith(".durable.keys", StringComparison.Ordinal)
+        && !(rules.IsOverlay && setting.Value is "static-quorum" or "lease-majority");
+
+    /// <summary>Only outside Akka's keys does a value count by its looks, because a long name of a type looks random too.</summary>
+    private static List<string> SecretsIn(HoconSetting setting)
     {
-        var addresses = nodes.Select(seed => $"\"{NodeAddresses.Of(seed, BankSettings.SystemName)}\"");
-        return new(null, SettingRules.SeedNodes, $"[{string.Join(", ", addresses)}]", 0);
+        var value = setting.Value.Trim('"');
+        var words = setting.Path.Replace("-", "").Replace("_", "").ToLowerInvariant();
+        var isConnection = words.Contains("connectionstring") || words.Contains("configurationstring") || words.Contains("connstr");
+        return isConnection && value != ""
+            ? [value, .. SecretSpellings.PartsOf("", value)]
+            : SecretSpellings.PartsOf(setting.Path, value, byLooksToo: !HoconOutline.IsIn(setting.Path, "akka"));
     }
 
     private string Masked(HoconSetting setting)
     {
-        var isSecret = SecretSpellings.Mentions(setting.Path) || KnownSecrets.Mask(setting.Value) != setting.Value;
+        // A list may hold whole sections.
+        var names = setting.Value.Contains('{') ? $"{setting.Path} {setting.Value}" : setting.Path;
+        var isSecret = SecretSpellings.Mentions(names) || names.Contains("connection-string ", StringComparison.OrdinalIgnoreCase)
+            || SecretsIn(setting).Count > 0 || KnownSecrets.Mask(setting.Value) != setting.Value;
         return isSecret ? HoconOutline.Quote(Secrets.Masked) : setting.Value;
     }
-
-    /// <summary>The node's own come last, so they win.</summary>
-    private List<HoconSetting> UsedBy(string? node) =>
-        [.. Used.Where(setting => setting.Node is null || setting.Node == node).OrderBy(setting => setting.Node is not null)];
 }

@@ -1,5 +1,5 @@
 using ActorLab.Applications;
-using ActorLab.Bank;
+using Akka.Actor;
 using Akka.Configuration;
 
 namespace ActorLab.BrowserCluster;
@@ -12,39 +12,55 @@ internal enum IgnoredAs
     /// <summary>It lies in a module that runs here, whose defaults lack it.</summary>
     Unknown,
 
-    /// <summary>It belongs to the reader's own application, or to another module.</summary>
+    /// <summary>It belongs to an application or a module that does not run here.</summary>
     Foreign,
+
+    /// <summary>It is used as it stands, but looks like a slip. A hint on the text itself has no key.</summary>
+    Doubtful,
 }
 
 internal sealed record IgnoredSetting(string Key, int Line, IgnoredAs Kind, string Reason);
 
-/// <summary>Decides which of the reader's settings take effect in a browser.</summary>
-internal static class SettingRules
+/// <summary>Decides which of the reader's settings take effect in a browser. These are the rules for a whole program.</summary>
+internal class SettingRules
 {
     public const string SeedNodes = "akka.cluster.seed-nodes";
+
+    protected const string OwnStore = "The page has its own store.";
+
+    private const string OneThread = "All nodes share one thread here.";
+    private const string Tcp = "akka.remote.dot-netty.tcp.";
 
     /// <summary>A pattern is the start of a path or, after a star, any part of it.</summary>
     private static readonly (string Reason, string[] Patterns)[] Overrides =
     [
-        ("All nodes share one thread here.",
-            ["*dispatcher", "akka.scheduler.implementation", "akka.cluster.scheduler.", "akka.channel-scheduler.", "*.pinned-store."]),
+        (OneThread, ["akka.scheduler.implementation", "akka.cluster.scheduler.", "akka.channel-scheduler.", "*.durable.pinned-store."]),
         ("The nodes talk through memory here.",
             ["akka.remote.dot-netty.", "akka.remote.helios.", "akka.remote.enabled-transports", "akka.remote.adapters."]),
-        ("The page has its own store.",
-        [
-            "akka.persistence.journal.", "akka.persistence.snapshot-store.", "akka.persistence.query.", "*.durable.", "*-plugin-id",
-        ]),
-        ("The page reads the log, at level INFO.", ["akka.loglevel", "akka.logger", "akka.stdout-", "akka.log-config-on-start"]),
-        ("The page does not load your types by name.",
-            ["akka.extensions", "akka.actor.serializers.", "akka.actor.serialization-", "akka.actor.mailbox."]),
-        ("The page has no lease.", ["*.use-lease", "*.lease-implementation"]),
+        (OwnStore, ["*.durable.lmdb.dir", "*.durable.lmdb.map-size"]),
+        ("The page shows the log itself.", ["akka.stdout-"]),
     ];
 
-    private static readonly string[] OtherModules =
+    private static readonly string[] MissingModules =
     [
-        "akka.management.", "akka.discovery.", "akka.coordination.", "akka.stream.", "akka.hosting.", "akka.healthcheck.", "akka.test.",
-        "akka.cluster.client.", "akka.cluster.metrics.", "akka.cluster.discovery.", "akka.http.", "akka.kafka.",
+        "akka.management.", "akka.healthcheck.", "akka.test.", "akka.cluster.metrics.", "akka.cluster.discovery.", "akka.http.",
+        "akka.kafka.",
     ];
+
+    /// <summary>Only a reader's code starts these modules, or chooses the names in these sections.</summary>
+    private static readonly string[] OfOwnCode =
+    [
+        "akka.discovery.", "akka.stream.", "akka.hosting.", "akka.cluster.client.", "akka.coordination.", "akka.actor.deployment.",
+        "akka.actor.serializers.", "akka.actor.serialization-", "akka.actor.mailbox.", "akka.persistence.journal.",
+        "akka.persistence.snapshot-store.", "akka.persistence.query.",
+    ];
+
+    /// <summary>The keys of a dispatcher's section that take effect on one thread.</summary>
+    private static readonly string[] OfDispatchers = ["type", "throughput", "mailbox-type", "mailbox-requirement"];
+
+    /// <summary>The keys of a lease's section that take effect with the page's lease.</summary>
+    private static readonly string[] OfLeases =
+        [StoreOverrides.LeaseClass, "heartbeat-timeout", "heartbeat-interval", "lease-operation-timeout"];
 
     private static readonly Type[] OfModules =
     [
@@ -56,72 +72,80 @@ internal static class SettingRules
     /// <summary>What every actor system needs in a browser.</summary>
     public static Config OfEverySystem { get; } = ConfigurationFactory.FromResource("browser.hocon", typeof(SettingRules).Assembly);
 
-    /// <summary>The same for an actor system that the page creates itself. The inspector reads its log from the event stream.</summary>
-    public static Config OfBrowser { get; } = ConfigurationFactory.ParseString("""
-        akka {
-          loglevel = INFO
-          loggers = []
-          log-config-on-start = off
-          actor.provider = cluster
-          actor.telemetry.enabled = on
-          persistence.journal.plugin = akka.persistence.journal.browser
-          persistence.snapshot-store.plugin = akka.persistence.snapshot-store.browser
-        }
-        """).WithFallback(OfEverySystem);
+    /// <summary>Whether the program's nodes listen where its settings say, and not where the lab puts them.</summary>
+    public bool KeepsAddresses { get; init; }
 
-    public static Config OfBank { get; } = BankSettings.Fallback;
+    /// <summary>The text until the reader edits it.</summary>
+    public virtual string Usual => "";
 
-    /// <summary>Returns null if the setting takes effect.</summary>
-    public static IgnoredSetting? WhyIgnored(HoconSetting setting, List<HoconSetting> all, bool hasOwnCode)
+    /// <summary>Whether the program has settings of its own below these, which may supply what these lack.</summary>
+    public virtual bool IsOverlay => true;
+
+    /// <summary>Whether a reader's code runs, which may read any key.</summary>
+    protected virtual bool HasOwnCode => true;
+
+    /// <summary>The section that a setting names as a dispatcher; null for any other setting.</summary>
+    public static string? DispatcherIn(HoconSetting setting) =>
+        setting.Path.EndsWith("dispatcher", StringComparison.Ordinal) ? SectionIn(setting) : null;
+
+    /// <summary>The setting with the names under which the types of the reader's code are found here.</summary>
+    public virtual HoconSetting WithTypeNames(HoconSetting setting) => setting;
+
+    /// <returns>For each setting, why it has no effect or is doubtful; null if it is fine.</returns>
+    public List<IgnoredSetting?> Judge(List<HoconSetting> all)
     {
-        var path = setting.Path;
-        if (Matches(path, ["akka.actor.deployment."]) && WhyOverridden(setting) is null)
+        var ofAkka = all.FindAll(setting => setting.Path.StartsWith("akka.", StringComparison.Ordinal) && WhyOverridden(setting) is null);
+        var dispatchers = ofAkka.Select(DispatcherIn).OfType<string>().ToList();
+        var leases = ofAkka.Where(setting => Matches(setting.Path, ["*.use-lease", "*.lease-implementation"])).Select(SectionIn)
+            .OfType<string>().Append("akka.coordination.lease").ToList();
+        var allowsAutoDown = IsOverlay || all.Exists(AllowsAutoDown);
+        return all.ConvertAll(setting =>
         {
-            return hasOwnCode ? null : new(setting.Key, setting.Line, IgnoredAs.Overridden, "The bank's actors run here, and not yours.");
-        }
-
-        if (!Matches(path, ["akka.", "bank."]) || Matches(path, OtherModules))
-        {
-            var reason = AkkaKeys.Defaults.HasPath($"akka.{path}") ? $"Did you mean akka.{path}?" : "No module that runs here reads it.";
-            return new(setting.Key, setting.Line, IgnoredAs.Foreign, reason);
-        }
-
-        if ((WhyOverridden(setting) ?? WhyOutranked(setting, all)) is { } why)
-        {
-            return new(setting.Key, setting.Line, IgnoredAs.Overridden, why);
-        }
-
-        var isKnown = AkkaKeys.IsKnown(path) || OfBank.GetValue(path)?.IsObject() == false;
-        return isKnown ? null : new(setting.Key, setting.Line, IgnoredAs.Unknown, AkkaKeys.Suggestion(path));
+            var (kind, reason) = setting is { Path: "akka.cluster.auto-down-unreachable-after", Value: not "off" } && !allowsAutoDown
+                ? (IgnoredAs.Overridden, "Akka ignores it in favour of the resolver, unless downing-provider-class is \"\".")
+                : Judge(setting, dispatchers, leases);
+            return reason is null ? null : new IgnoredSetting(setting.Key, setting.Line, kind, reason);
+        });
     }
 
-    private static string? WhyOverridden(HoconSetting setting)
+    protected static bool Matches(string path, string[] patterns) => Array.Exists(patterns, pattern =>
+        pattern is ['*', .. var part] ? path.Contains(part, StringComparison.Ordinal) : path.StartsWith(pattern, StringComparison.Ordinal));
+
+    /// <summary>Whether Akka or the page's own application reads the key.</summary>
+    protected virtual bool IsKnown(string path) => AkkaKeys.IsKnown(path);
+
+    /// <summary>Returns null if the page can use these seed nodes, and else the reason.</summary>
+    protected virtual string? WhyNotSeeds(List<Address?> seeds) => seeds.TrueForAll(seed => NodeAddresses.IsOfNode(seed?.Host, seed?.Port))
+        ? null
+        : $"The nodes here have addresses such as {NodeAddresses.Of("n2", "NAME")}.";
+
+    /// <summary>Only for a key of Akka.</summary>
+    protected virtual string? WhyOverridden(HoconSetting setting)
     {
-        if (Overrides.FirstOrDefault(rule => Matches(setting.Path, rule.Patterns)).Reason is { } reason)
+        var path = setting.Path;
+        if (KeepsAddresses && Matches(path, [SeedNodes, $"{Tcp}port", $"{Tcp}hostname", $"{Tcp}public-"]))
+        {
+            return null;
+        }
+
+        if (Overrides.FirstOrDefault(rule => Matches(path, rule.Patterns)).Reason is { } reason)
         {
             return reason;
         }
 
-        if (setting.Path == SeedNodes)
+        if (path == SeedNodes)
         {
-            var own = NodeAddresses.Ports.Keys.Select(node => $"{NodeAddresses.Of(node, BankSettings.SystemName)}");
-            var hasOthers = HoconSetting.ToConfig([setting]).GetStringList(SeedNodes).Except(own).Any();
-            return hasOthers ? $"The nodes here have addresses such as {NodeAddresses.Of("n2", BankSettings.SystemName)}." : null;
+            var seeds = HoconSetting.ToConfig([setting]).GetStringList(SeedNodes);
+            return seeds.Count == 0 && setting.Node is null
+                ? "The page has no discovery, so it names the seed nodes itself. An empty list in one node's section keeps that node out."
+                : WhyNotSeeds([.. seeds.Select(seed => Address.TryParse(seed, out var address) ? address : null)]);
         }
 
-        if (OfBrowser.GetValue(setting.Path) is { } needed && !needed.IsObject())
-        {
-            return needed.GetString() == setting.Value ? null : $"The page needs {needed.GetString()}.";
-        }
-
-        var namesType = Matches(setting.Path, ["*-class", "*mailbox-type", "*supervisor-strategy"]) && setting.Value != "\"\"";
-        return namesType && !HasType(setting.Value.Trim('"')) ? "The page lacks that type, so Akka's default is used." : null;
+        return Matches(path, ["*dispatcher"]) && OfEverySystem.HasPath(path) ? OneThread : null;
     }
 
-    private static string? WhyOutranked(HoconSetting setting, List<HoconSetting> all) =>
-        setting is { Path: "akka.cluster.auto-down-unreachable-after", Value: not "off" } && !all.Exists(AllowsAutoDown)
-            ? "Akka ignores it in favour of the resolver, unless downing-provider-class is \"\"."
-            : null;
+    private static string? SectionIn(HoconSetting setting) =>
+        setting.Value.Trim('"') is var path && StoreOverrides.IsPlainPath(path) && path != "null" ? path : null;
 
     private static bool AllowsAutoDown(HoconSetting setting) => setting.Path == "akka.cluster.downing-provider-class"
         && (setting.Value is "\"\"" or "null" || setting.Value.Contains("AutoDowning", StringComparison.Ordinal));
@@ -141,6 +165,61 @@ internal static class SettingRules
         }
     }
 
-    private static bool Matches(string path, string[] patterns) => Array.Exists(patterns, pattern =>
-        pattern is ['*', .. var part] ? path.Contains(part, StringComparison.Ordinal) : path.StartsWith(pattern, StringComparison.Ordinal));
+    /// <returns>No reason if the setting is fine.</returns>
+    private (IgnoredAs Kind, string? Reason) Judge(HoconSetting setting, List<string> dispatchers, List<string> leases)
+    {
+        var path = setting.Path;
+        var isOfAkka = path.StartsWith("akka.", StringComparison.Ordinal);
+        var name = path[(path.LastIndexOf('.') + 1)..];
+        if (Matches(path, MissingModules))
+        {
+            return (IgnoredAs.Foreign, "No module that runs here reads it.");
+        }
+
+        if (isOfAkka && (WhyOverridden(setting) ?? WhyTypeIsMissing(setting)) is { } why)
+        {
+            return (IgnoredAs.Overridden, why);
+        }
+
+        if (!HasOwnCode && leases.Exists(lease => HoconOutline.IsIn(path, lease)))
+        {
+            return (IgnoredAs.Overridden, OfLeases.Contains(name) ? null : "The page has its own lease.");
+        }
+
+        // A reader's code may read any key outside Akka's, even in a dispatcher's section.
+        var isOfDispatcher = dispatchers.Exists(section => HoconOutline.IsIn(path, section)) || (isOfAkka && path.Contains("dispatcher."));
+        if (isOfDispatcher && (isOfAkka || !HasOwnCode))
+        {
+            return (IgnoredAs.Overridden, OfDispatchers.Contains(name) ? WhyTypeIsMissing(setting) : OneThread);
+        }
+
+        if (IsKnown(path) || (HasOwnCode && Matches(path, OfOwnCode)))
+        {
+            return default;
+        }
+
+        var meant = isOfAkka ? AkkaKeys.Meant(path) : AkkaKeys.IsKnown($"akka.{path}") ? $"akka.{path}" : null;
+        if (HasOwnCode)
+        {
+            return (IgnoredAs.Doubtful, meant is null ? null : $"Only your own code can read it. Did you mean {meant}?");
+        }
+
+        return isOfAkka && !Matches(path, OfOwnCode)
+            ? (IgnoredAs.Unknown, AkkaKeys.Suggestion(path))
+            : (IgnoredAs.Foreign, meant is null ? "No module that runs here reads it." : $"Did you mean {meant}?");
+    }
+
+    private string? WhyTypeIsMissing(HoconSetting setting)
+    {
+        var namesType = Matches(setting.Path, ["*-class", "*mailbox-type", "*supervisor-strategy", "akka.actor.serializers."])
+            && !setting.Path.EndsWith(StoreOverrides.LeaseClass, StringComparison.Ordinal);
+        if (!namesType || setting.Value == "\"\"" || HasType(WithTypeNames(setting).Value.Trim('"')))
+        {
+            return null;
+        }
+
+        return setting.Path.EndsWith(StoreOverrides.DurableClass, StringComparison.Ordinal)
+            ? OwnStore
+            : "The page lacks that type, so Akka's default is used.";
+    }
 }

@@ -48,12 +48,13 @@ internal static class StoreOverrides
         }
     }
 
+    /// <summary>Whether it can be written as a key without quotes.</summary>
+    public static bool IsPlainPath(string path) =>
+        path.Split('.').All(step => step != "" && step.All(letter => char.IsLetterOrDigit(letter) || letter is '-' or '_'));
+
     private static IEnumerable<string> LeasesIn(string path, HoconObject section)
     {
         var named = LeaseKeys.Select(key => SettingOverrides.TextAt(section, key)).Where(IsPlainPath);
         return SettingOverrides.TextAt(section, LeaseClass) == "" ? named : named.Append(path);
     }
-
-    private static bool IsPlainPath(string path) =>
-        path.Split('.').All(step => step != "" && step.All(letter => char.IsLetterOrDigit(letter) || letter is '-' or '_'));
 }

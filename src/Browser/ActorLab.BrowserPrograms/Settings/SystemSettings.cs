@@ -95,7 +95,7 @@ internal sealed class SystemSettings(LiveCluster cluster, LoadedProgram program)
         {
             node.Process.Endpoint = EndpointIn(hocon.Own);
         }
-        else if (hasCluster)
+        else if (hasCluster && !cluster.Settings.UsedBy(node.Name).Exists(setting => setting.Path == SettingRules.SeedNodes))
         {
             var seeds = system == _firstSystem ? NodeAddresses.Ports.Keys.Take(Size) : [node.Name];
             hocon.Set("akka.cluster.seed-nodes", seeds.Select(seed => $"{NodeAddresses.Of(seed, system)}"));

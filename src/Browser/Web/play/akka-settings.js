@@ -1,4 +1,4 @@
-// <akka-settings> edits the cluster's HOCON and size, and says which keys do not take effect.
+// <akka-settings> edits the HOCON and the size of a run, and says which keys do not take effect.
 import { button, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { createEditor } from "./editor.js";
@@ -10,8 +10,10 @@ import { loadSettings } from "./site.js";
 /** Pasted settings may hold passwords, so a draft lasts only as long as its tab. */
 const DRAFT = "actorlab.hocon.1";
 const MAX_LISTED = 100;
-const HEADINGS = { unknown: "Unknown to Akka", overridden: "Overridden", foreign: "Not used here" };
+const HEADINGS = { doubtful: "Used, but check these", unknown: "Unknown to Akka", overridden: "Overridden", foreign: "Not used here" };
 const HINT = "Edit these, or paste your own HOCON or App.config. A section such as n2 { akka… } is for one node.";
+const OVERLAY_HINT = "Write only what you want to change. A section such as n2 { akka… } is for one node.";
+const EMPTY_OVERLAY = "# What you write here wins over the program's own settings.\n# For example: akka.loglevel = DEBUG\n";
 
 /** @type {(text?: string) => string | undefined} Stores the draft of this entry of the history if one is given, and returns it. */
 function draft(text) {
@@ -35,8 +37,9 @@ export class AkkaSettings extends HTMLElement {
   #editor;
   /** @type {Setup} */
   #setup = { name: "" };
-  /** @type {string | undefined} Undefined while it is the bank's own. */
+  /** @type {string | undefined} Undefined until it is edited. */
   #text;
+  #isOverlay = false;
   #backend;
   #actions;
 
@@ -56,14 +59,24 @@ export class AkkaSettings extends HTMLElement {
     backend.frames.add(({ about }) => about && this.#showNumbers(about.parameters));
   }
 
-  /** @type {(setup: Setup, isShown: boolean) => void} */
-  begin(setup, isShown) {
+  /** As the reader has edited it, which may not have run yet; undefined if it was not edited. */
+  get text() {
+    return this.#text;
+  }
+
+  /**
+   * @param {Setup} setup
+   * @param {boolean} isShown
+   * @param {boolean} [isOverlay] True for any program but the bank. The text then starts empty, and not as bank.hocon.
+   */
+  begin(setup, isShown, isOverlay = false) {
     this.#setup = setup;
+    this.#isOverlay = isOverlay;
     this.#text = draft() ?? setup.hocon;
     this.#compare.disabled = true;
     this.#editor?.then(editor => editor.forget(), () => {});
     put(this.#numbers);
-    put(this.#results, make("p", { class: "hint" }, HINT));
+    put(this.#results, make("p", { class: "hint" }, isOverlay ? OVERLAY_HINT : HINT));
     this.show(isShown);
   }
 
@@ -74,7 +87,8 @@ export class AkkaSettings extends HTMLElement {
     if (!isShown) return;
     try {
       this.#editor ??= createEditor(this.#place, { onChange: text => { this.#text = draft(text); }, onRun: () => this.#run(true) });
-      (await this.#editor).show("bank.hocon", this.#text ?? await loadSettings(), false);
+      const text = this.#text ?? (this.#isOverlay ? EMPTY_OVERLAY : await loadSettings());
+      (await this.#editor).show("settings.hocon", text, false);
     } catch (error) {
       this.#editor = undefined;
       this.#backend.notice.tell(error);
@@ -125,13 +139,15 @@ export class AkkaSettings extends HTMLElement {
   async #list({ used, ignored }) {
     const editor = await this.#editor;
     editor?.underline([]);
-    put(this.#results, make("p", {}, `Keys that take effect: ${used.length} of ${used.length + ignored.length}.`),
+    const unused = ignored.filter(setting => setting.kind !== "doubtful");
+    put(this.#results, make("p", {}, `Keys that take effect: ${used.length} of ${used.length + unused.length}.`),
       Object.entries(HEADINGS).map(([kind, heading]) => {
         const keys = ignored.filter(setting => setting.kind === kind);
-        return keys.length > 0 && make("details", { open: kind === "unknown" && "" },
-          make("summary", { class: kind === "unknown" && "warn" }, `${heading}: ${keys.length}`),
+        const mayBeSlip = kind === "unknown" || kind === "doubtful";
+        return keys.length > 0 && make("details", { open: mayBeSlip && "" },
+          make("summary", { class: mayBeSlip && "warn" }, `${heading}: ${keys.length}`),
           make("ul", {}, keys.slice(0, MAX_LISTED).map(({ key, line, reason }) =>
-            make("li", {}, button(`Line ${line}`, () => editor?.goTo(line, 1)), " ", make("code", {}, key), " ", reason))));
+            make("li", {}, button(`Line ${line}`, () => editor?.goTo(line, 1)), " ", key !== "" && make("code", {}, key), " ", reason))));
       }));
   }
 }
