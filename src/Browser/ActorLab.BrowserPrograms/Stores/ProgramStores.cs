@@ -110,7 +110,7 @@ internal static class ProgramStores
 
     private static string InOwnFolder(string folder)
     {
-        var own = ProgramProcess.Current?.Folder ?? NodeFolder.Of(NodeProcess.Current.Name);
+        var own = NodeFolder.Of(NodeProcess.Current.Name);
         var full = Path.GetFullPath(folder.Replace('\\', '/').Replace('"', '_'), own);
         return full.StartsWith($"{own}/", StringComparison.Ordinal) ? full : own + full;
     }
