@@ -101,8 +101,9 @@ public sealed class SavedBankSpecTests
     /// <summary>The files of a later example replace those of an earlier one.</summary>
     private static void Keep(SavedSpec spec, string folder, params string[] examples)
     {
-        var paths = examples.SelectMany(name => Directory.GetFiles(Path.Combine(Repository.Root, "docs", "examples", "Actors", name)));
-        var sources = paths.GroupBy(path => Path.GetFileName(path)).ToDictionary(same => same.Key, same => File.ReadAllText(same.Last()));
+        var released = Path.Combine(Repository.Root, "src", "ActorLab.Site", "Making", "Released");
+        var sources = examples.SelectMany(name => Directory.GetFiles(Path.Combine(released, name)))
+            .GroupBy(path => Path.GetFileNameWithoutExtension(path)).ToDictionary(same => same.Key, same => File.ReadAllText(same.Last()));
         SavedSpecTests.KeepProject(folder, spec.ToProject(sources));
     }
 }

@@ -3,62 +3,85 @@ using System.Xml.Linq;
 
 namespace ActorLab.Playground;
 
-/// <summary>The Akka.NET applications that a reader can edit, and the project in which one is downloaded.</summary>
-internal static class ActorSources
+/// <summary>The Akka.NET programs that a reader can edit, and the originals that released links and kept code build on.</summary>
+internal sealed class ActorSources(Inputs inputs, StaticSite site)
 {
     private const string Examples = "docs/examples/Actors";
+    private const string Released = "src/ActorLab.Site/Making/Released";
+    private const string Bank = "src/Applications/ActorLab.Bank";
+
+    /// <summary>A file that a build would pick up has this after its name.</summary>
+    private const string Disguise = ".txt";
 
     /// <summary>A reader's messages use Akka's default serializer, so that a new type or field needs no further code.</summary>
     private static readonly string[] NotEditable = ["BankSerializer.cs", "BankSettings.cs"];
 
-    /// <summary>Adds their files to the site, and returns their names for its index.</summary>
-    public static JsonArray Add(Inputs inputs, StaticSite site)
+    /// <summary>Adds today's examples to the site, and returns their names for its index.</summary>
+    public JsonArray AddPrograms()
     {
-        var applications = JsonNode.Parse(File.ReadAllText(inputs.InRepository($"{Examples}/applications.json")))!.AsArray();
-        site.Add("akka-applications.json", () => applications.ToJsonString());
-        site.Add("akka-project.json", () => ProjectOf(inputs).ToJsonString());
+        site.Add("akka-bank.json", () => ToJson(BankSources()));
+        return Add(Examples, "akka-programs.json", "program", name => name == "bank"
+            ? BankSources().Where(file => file.Path != "Branch.cs").Select(file => ($"App/{file.Path}", file.Text))
+            : []);
+    }
+
+    /// <summary>The same for code of the kind <c>actors</c>, with the project in which that is downloaded.</summary>
+    public JsonArray AddReleased()
+    {
+        site.Add("akka-project.json", () => ToJson(FilesIn($"{Released}/Download")));
+        return Add(Released, "akka-applications.json", "actors", _ => []);
+    }
+
+    private static string Read(string file) => File.ReadAllText(file).ReplaceLineEndings("\n");
+
+    private static string ToJson(IEnumerable<(string Path, string Text)> files) =>
+        new JsonObject(files.Select(file => KeyValuePair.Create(file.Path, (JsonNode?)file.Text))).ToJsonString();
+
+    /// <summary>The page opens the first file. The order is the same for a puzzle, so it does not give the mistake away.</summary>
+    private static IEnumerable<(string Path, string Text)> InReadingOrder(IEnumerable<(string Path, string Text)> files) => files
+        .OrderBy(file => file.Path switch { "App/Program.cs" => 1, "App/App.csproj" => 2, "AppTest.cs" => 3, _ => 0 })
+        .ThenBy(file => file.Path, StringComparer.Ordinal);
+
+    /// <summary>A puzzle's folder has only the files in which it differs from the application that it is based on.</summary>
+    private JsonArray Add(string shelf, string list, string kind, Func<string, IEnumerable<(string Path, string Text)>> moreFilesOf)
+    {
+        var applications = JsonNode.Parse(Read(inputs.InRepository($"{shelf}/applications.json")))!.AsArray();
+        site.Add(list, () => applications.ToJsonString());
         foreach (var application in applications)
         {
-            site.Add($"sources/{application!.Text("name")}.actors.json", () => SourcesOf(inputs, application!).ToJsonString());
+            var name = application!.Text("name");
+            var folders = new[] { name, application!.TextOrNull("basedOn") }.OfType<string>();
+            var files = folders.SelectMany(folder => FilesIn($"{shelf}/{folder}").Concat(moreFilesOf(folder)));
+            site.Add($"sources/{name}.{kind}.json", () => ToJson(InReadingOrder(files.DistinctBy(file => file.Path))));
         }
 
         return applications.ToJson(application => new JsonObject { ["name"] = application!.Text("name") });
     }
 
-    /// <summary>A puzzle's folder has only the files in which it differs from the application that it is based on.</summary>
-    private static JsonObject SourcesOf(Inputs inputs, JsonNode application)
-    {
-        var sources = new JsonObject();
-        foreach (var name in new[] { application.Text("name"), application.TextOrNull("basedOn") }.OfType<string>())
-        {
-            var folder = inputs.InRepository(name == "bank" ? "src/Applications/ActorLab.Bank" : $"{Examples}/{name}");
-            foreach (var file in Directory.GetFiles(folder, "*.cs").Order().Where(file => !NotEditable.Contains(Path.GetFileName(file))))
-            {
-                sources.TryAdd(Path.GetFileName(file), File.ReadAllText(file).ReplaceLineEndings("\n"));
-            }
-        }
+    private IEnumerable<(string Path, string Text)> BankSources() => Directory.GetFiles(inputs.InRepository(Bank), "*.cs").Order()
+        .Select(file => (Path: Path.GetFileName(file), Text: Read(file))).Where(file => !NotEditable.Contains(file.Path));
 
-        return sources;
+    private IEnumerable<(string Path, string Text)> FilesIn(string place)
+    {
+        var folder = inputs.InRepository(place);
+        foreach (var file in Directory.GetFiles(folder, "*", SearchOption.AllDirectories).Order())
+        {
+            var path = Path.GetRelativePath(folder, file).Replace('\\', '/');
+            yield return (path.EndsWith(Disguise, StringComparison.Ordinal) ? path[..^Disguise.Length] : path, WithVersions(Read(file)));
+        }
     }
 
-    /// <summary>The files end in <c>.txt</c> to keep builds away from them. Each package gets the version that the lab uses.</summary>
-    private static JsonObject ProjectOf(Inputs inputs)
+    /// <summary>Each package that has no version gets the one that the lab uses.</summary>
+    private string WithVersions(string text)
     {
-        var packages = XDocument.Load(inputs.InRepository("Directory.Packages.props")).Descendants("PackageVersion").ToList();
-        var folder = inputs.InRepository("src/ActorLab.Site/Making/Download");
-        var project = new JsonObject();
-        foreach (var file in Directory.GetFiles(folder, "*.txt", SearchOption.AllDirectories).Order())
+        foreach (var package in XDocument.Load(inputs.InRepository("Directory.Packages.props")).Descendants("PackageVersion"))
         {
-            var text = File.ReadAllText(file).ReplaceLineEndings("\n");
-            foreach (var package in packages)
-            {
-                var reference = $"<PackageReference {package.Attribute("Include")}";
-                text = text.Replace(reference, $"{reference} {package.Attribute("Version")}", StringComparison.Ordinal);
-            }
-
-            project[Path.ChangeExtension(Path.GetRelativePath(folder, file), null).Replace('\\', '/')] = text;
+            var name = package.Attribute("Include")?.Value;
+            var version = package.Attribute("Version")?.Value;
+            text = text.Replace($"Include=\"{name}\" />", $"Include=\"{name}\" Version=\"{version}\" />", StringComparison.Ordinal)
+                .Replace($"#:package {name}\n", $"#:package {name}@{version}\n", StringComparison.Ordinal);
         }
 
-        return project;
+        return text;
     }
 }

@@ -38,7 +38,9 @@ internal static class SiteMaker
         gallery["featured"] = JsonNode.Parse(File.ReadAllText(inputs.InRepository("src/ActorLab.Site/Making/featured-puzzles.json")));
         new Readings(inputs.InRepository(".")).Add(site, gallery);
         ProtocolTable.Add(inputs, site);
-        gallery["actors"] = ActorSources.Add(inputs, site);
+        var examples = new ActorSources(inputs, site);
+        gallery["programs"] = examples.AddPrograms();
+        gallery["actors"] = examples.AddReleased();
         gallery["packs"] = packs;
         site.Add("gallery.json", () => gallery.ToJsonString()); // A cached page of an earlier release asks for this one.
         site.Add("gallery.pack", () => Openings.Packed(gallery.ToJsonString()));

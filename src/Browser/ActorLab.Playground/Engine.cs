@@ -53,6 +53,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
         "lesson" when IsWhole => Learn(request),
         "compile" or "diagnose" or "analyze" or "complete" or "describe" or "hover" when IsWhole =>
             (_editor ??= new EditorRequests(read)).Answer(request),
+        "secrets" when IsWhole => SecretLines.In(request.Files("files")),
         "grade" => _code is { Task: { } task } code ? Grading.Grade(task, code.Assembly, request.Count("part") ?? 0) : null,
         "command" => Obey(request),
         "reply" => Replies.At(Run.Now, request.Text("id")),

@@ -44,6 +44,28 @@ internal sealed class Secrets(IEnumerable<string> given)
     /// <summary>Masks first, because a cut can take away what marks a secret.</summary>
     public static string Shorten(string text, int most) => SafeText.Shorten(Hide(text), most);
 
+    /// <summary>Masks these places of a text, which may overlap. Line ends stay.</summary>
+    public static string MaskAt(string text, IEnumerable<(int Start, int End)> places)
+    {
+        var result = new StringBuilder();
+        var done = -1;
+        foreach (var (start, end) in places.Order())
+        {
+            if (start > done)
+            {
+                result.Append(text.AsSpan()[Math.Max(done, 0)..start]).Append(Masked);
+            }
+
+            if (end > done)
+            {
+                result.Append('\n', text.AsSpan()[Math.Max(done, start)..end].Count('\n'));
+                done = end;
+            }
+        }
+
+        return done < 0 ? text : result.Append(text.AsSpan(done)).ToString();
+    }
+
     /// <summary>Line ends stay, so that lines keep their numbers.</summary>
     public string Mask(string text) =>
         MaskAt(text, _values.In(text).Concat(SecretSpellings.In(text)).Concat(SecretSpellings.ConnectionsIn(text)));
@@ -63,27 +85,6 @@ internal sealed class Secrets(IEnumerable<string> given)
         }
 
         return changes.Count == 0 ? json : root.ToJsonString();
-    }
-
-    private static string MaskAt(string text, IEnumerable<(int Start, int End)> places)
-    {
-        var result = new StringBuilder();
-        var done = -1;
-        foreach (var (start, end) in places.Order())
-        {
-            if (start > done)
-            {
-                result.Append(text.AsSpan()[Math.Max(done, 0)..start]).Append(Masked);
-            }
-
-            if (end > done)
-            {
-                result.Append('\n', text.AsSpan()[Math.Max(done, start)..end].Count('\n'));
-                done = end;
-            }
-        }
-
-        return done < 0 ? text : result.Append(text.AsSpan(done)).ToString();
     }
 
     private static IEnumerable<JsonNode> StringsIn(JsonNode? node) => node switch

@@ -1,0 +1,21 @@
+using Akka.Actor;
+using Akka.Cluster.Hosting;
+using Akka.Hosting;
+using Akka.Pattern;
+using Akka.Persistence.Sql.Hosting;
+using Akka.Remote.Hosting;
+using Tickets;
+
+var machine = Props.Create(() => new TicketMachine());
+
+var builder = Host.CreateApplicationBuilder(args);
+builder.Services.AddAkka("tickets", akka => akka
+    .WithRemoting("localhost", 4053)
+    .WithClustering(new ClusterOptions { SeedNodes = ["akka.tcp://tickets@localhost:4053"] })
+    .WithSqlPersistence("Data Source=tickets.db", LinqToDB.ProviderName.SQLiteMS)
+
+    // With Akka.Persistence.Sql 1.5.73, the filter discards the events of an actor that has returned to a node.
+    .AddHocon("akka.persistence.journal.sql.replay-filter.mode = off", HoconAddMode.Prepend)
+    .WithSingleton<TicketMachine>("tickets", machine, new ClusterSingletonOptions { TerminationMessage = new Close() }));
+
+await builder.Build().RunAsync();
