@@ -1,5 +1,7 @@
 // The back end of Akka.Cluster in the browser. Its engine has a runtime of its own, and speaks the protocol of the algorithms' engine.
 import { seconds } from "../base/words.js";
+import { requestsIn } from "./akka-released.js";
+import { Engine } from "./engine.js";
 import { EngineBackend } from "./engine-backend.js";
 import { loadJson } from "./site.js";
 
@@ -7,19 +9,17 @@ import { loadJson } from "./site.js";
 const SECONDS_OF_SILENCE = 60;
 /** The pack "akka" is trimmed to what the bank uses. The last of these replaces files of the first. */
 const PACKS_FOR_OWN_CODE = ["whole", "signatures", "exhibits", "akka-modules", "akka-host"];
-const REQUESTS = ["Deposit", "BalanceOf", "TakeTickets", "LastTicket", "Visit", "KnownVisits", "DisplayedTicket", "Stall"];
 
-/** @param {Record<string, string>} files Gives the methods of their Branch that customers call. */
-export function requestsIn(files) {
-  const source = Object.values(files).filter(text => /\bclass Branch\b/.test(text)).join("\n").replace(/\/\/.*|\/\*[\s\S]*?\*\//g, "");
-  return REQUESTS.filter(name => new RegExp(`public\\s+(async\\s+)?Task<long>\\s+${name}\\s*\\(`).test(source));
-}
+/** @param {string} ending Why a run goes no further. */
+export const isNormalEnd = ending => ending.startsWith("The program has ended, with exit code 0.");
 
 export class AkkaBackend extends EngineBackend {
   /** @type {(text?: string) => void} Told how far a long request is, and without a text when it has ended. */
   onProgress = () => {};
   /** @type {{name: string, files: Record<string, string>, isEdited: boolean} | undefined} What was last compiled to run here. */
   source;
+  /** @type {Engine | undefined} The engine for a reader's code, while the bank's still shows its run. */
+  #spare;
 
   /** @param {import("../run/page.js").PageNotice} notice */
   constructor(notice) {
@@ -35,23 +35,40 @@ export class AkkaBackend extends EngineBackend {
     return this.engine.packs.has("akka-host");
   }
 
+  get isProgram() {
+    return this.compiled?.kind === "program";
+  }
+
   /** @param {boolean} isOwnCode Only a change between the bank and a reader's code needs another worker. */
   choosePacks(isOwnCode) {
     if (this.isForOwnCode === isOwnCode) return;
     this.engine.stop();
-    this.engine.packs = new Set(isOwnCode ? PACKS_FOR_OWN_CODE : ["akka"]);
+    this.engine = this.#spare ?? new Engine(isOwnCode ? PACKS_FOR_OWN_CODE : ["akka"], this.engine.recap);
+    this.#spare = undefined;
+  }
+
+  /** Starts the engine for a reader's code, and leaves the open run alone. If it cannot start, the request that needs it says so. */
+  warmUp() {
+    if (this.compiled) return;
+    if (!this.isForOwnCode) this.#spare ??= new Engine(PACKS_FOR_OWN_CODE, this.engine.recap);
+    (this.#spare ?? this.engine).ask({ do: "use" }).catch(() => {});
   }
 
   /** @type {EngineBackend["useCode"]} */
-  useCode(compiled) {
+  async useCode(compiled) {
     this.choosePacks(Boolean(compiled));
-    return super.useCode(compiled);
+    try {
+      return await super.useCode(compiled);
+    } catch (error) {
+      if (this.compiled === compiled) this.compiled = undefined; // A new worker would be told it first, and refuse every request.
+      throw error;
+    }
   }
 
-  /** The source of the actors that run. */
+  /** The source that runs: all files of a program, or the actors and the requests of a Branch. */
   async application() {
-    const source = (this.compiled && this.source) ?? { name: "bank", files: await loadJson("sources/bank.actors.json"), isEdited: false };
-    return { ...source, requests: requestsIn(source.files) };
+    const source = (this.compiled && this.source) ?? { name: "bank", files: await loadJson("akka-bank.json"), isEdited: false };
+    return this.isProgram ? source : { ...source, requests: requestsIn(source.files) };
   }
 
   /** Its steps are dear, so it takes each one while the page shows the recorded frame, and not all at the first command. */

@@ -1,18 +1,27 @@
-// <akka-code> is the source of the cluster's actors. It compiles the reader's version, and downloads it as a project.
-import { button, download, make, put } from "../base/dom.js";
+// <akka-code> is the source of an Akka.NET program. It compiles and runs the reader's version, and downloads it.
+import { button, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
-import { openApplications } from "./akka-applications.js";
-import { projectOf } from "./akka-project.js";
+import { openApplications, pathOf } from "./akka-applications.js";
+import { isNormalEnd } from "./akka-backend.js";
+import { downloadWork } from "./akka-download.js";
+import { AkkaWork, BANK } from "./akka-work.js";
 import { CodePanel } from "./code-panel.js";
 import { Stopped } from "./engine.js";
-import { loadSettings } from "./site.js";
 
-/** @typedef {{replay: () => Promise<boolean>, setup: () => import("./types.js").Setup | undefined}} Player */
+/** @typedef {import("./work.js").Work} Work */
+/**
+ * @typedef {object} Player
+ * @property {() => Promise<boolean>} replay Opens a run once the engine has the code.
+ * @property {() => void} hideRun Called when the run has been closed, and no other has opened.
+ * @property {() => {hocon?: string, values?: Record<string, number>}} settings As they are under Settings.
+ */
 
-export const BANK = { kind: "actors", name: "bank" };
+const SECONDS_TO_SEARCH = 120;
 
 export class AkkaCode extends CodePanel {
   #runs = 0;
+  #name = "";
+  #earlier = make("p", { class: "earlier" });
   #backend;
   #player;
 
@@ -24,7 +33,21 @@ export class AkkaCode extends CodePanel {
     super(backend, ["exhibits", "akka-modules"]);
     this.#backend = backend;
     this.#player = player;
-    this.append(make("div", { class: "buttons" }, button("Examples…", openApplications), button("Download as a project", () => this.#download())));
+    this.status.after(this.#earlier);
+    this.append(make("div", { class: "buttons" }, button("Open a program…", openApplications), button("Download", () => this.#download())));
+  }
+
+  /** @type {(work: Work, name?: string) => void} The name is that of its download. */
+  setWork(work, name = work.folder.name) {
+    super.setWork(work);
+    this.#name = work.folder.kind === "actors" ? "Bank" : name;
+    this.#earlier.hidden = work.folder.kind !== "actors";
+    put(this.#earlier, "This code builds on an earlier version of the example, which starts at Branch.Open. It stays here. ",
+      make("a", { href: `#${pathOf(work.folder.name)}/program` }, "Go on to today's version"));
+  }
+
+  warmUp() {
+    this.#backend.warmUp();
   }
 
   /** Run repeats all of the open run, so that must not grow while the reader types. */
@@ -34,10 +57,15 @@ export class AkkaCode extends CodePanel {
   }
 
   introduce() {
-    put(this.status, "Each node starts at Branch.Open. Run repeats the same faults with your changes.");
+    put(this.status, "Edit the code. Run repeats the same faults with your changes.");
   }
 
-  /** @param {Player["replay"]} [replay] Opens a run once the engine has the code. */
+  /** @type {(files: Record<string, string>) => Promise<import("./akka-share.js").SecretLine[]>} */
+  async findSecrets(files) {
+    return (await this.compiler.ask({ do: "secrets", files }, { seconds: SECONDS_TO_SEARCH })).lines;
+  }
+
+  /** @param {Player["replay"]} [replay] */
   async run(replay = this.#player.replay) {
     const { work } = this;
     const backend = this.#backend;
@@ -47,13 +75,14 @@ export class AkkaCode extends CodePanel {
     backend.notice.tell();
     try {
       await this.sources.load();
-      if (!work || !isCurrent()) return false;
+      if (!(work instanceof AkkaWork) || !isCurrent()) return false;
       const edits = { ...work.edits };
-      const source = { name: work.folder.name, files: work.files, isEdited: work.isChanged };
-      const isBuiltIn = source.name === BANK.name && !source.isEdited;
+      const source = { name: work.folder.name, files: work.filesWith(), isEdited: work.isChanged };
+      const isBuiltIn = source.name === BANK && !source.isEdited;
+      if (!isBuiltIn) backend.warmUp();
       const compiled = isBuiltIn ? undefined : await this.compile(work);
       if (!isCurrent() || (!compiled && !isBuiltIn)) return false;
-      put(this.status, "Starting the cluster…");
+      put(this.status, "Starting…");
       await backend.useCode(compiled);
       if (!isCurrent()) return false;
       backend.source = source;
@@ -62,27 +91,31 @@ export class AkkaCode extends CodePanel {
       if (isCurrent()) put(this.status, runs ? this.#whatRuns() : make("b", { class: "bad" }, "It did not run. Your text is kept."));
       return runs;
     } catch (error) {
-      if (!(error instanceof Stopped)) put(this.status, make("b", { class: "bad" }, messageOf(error)));
+      if (error instanceof Stopped || !isCurrent()) return false;
+      put(this.status, make("b", { class: "bad" }, messageOf(error)), " Your text is kept.");
+      if (!backend.frame) this.#player.hideRun();
       return false;
     }
   }
 
   #whatRuns() {
+    const ending = this.backend.frame?.play?.ending;
     if (!this.runsWhatIsShown) return "It was changed while it compiled. Press Run again.";
-    if (this.backend.frame?.play?.ending) return "The run has ended early. Your text is kept.";
+    if (ending) return isNormalEnd(ending) ? "The program has run to its end." : "The run has ended early. Your text is kept.";
     return this.work?.isChanged ? "Your version runs." : "The lab's own version runs.";
   }
 
   /** Like a link, it has only the settings that take effect here, so it never names the reader's real hosts or databases. */
   async #download() {
+    const { work } = this;
+    if (!(work instanceof AkkaWork)) return;
     try {
-      const { hocon, values } = this.#player.setup() ?? {};
-      const settings = hocon === undefined ? await loadSettings() : (await this.#backend.examine(hocon)).forLink ?? "";
-      await this.work?.load();
-      download("Bank.zip", await projectOf(this.work?.files ?? {}, settings, Math.trunc(Number(values?.nodes)) || 3));
-      put(this.status, "Unpack Bank.zip, and run ", make("code", {}, "lab up --app Bank"), " or ", make("code", {}, "lab simulate --app BankTest.cs"), ".");
+      const { hocon, values } = this.#player.settings();
+      const forLink = hocon === undefined ? undefined : (await this.#backend.examine(hocon)).forLink ?? "";
+      await work.load();
+      await downloadWork(work, this.#name, { hocon: forLink, nodes: Math.trunc(Number(values?.nodes)) || 3 });
     } catch (error) {
-      put(this.status, make("b", { class: "bad" }, messageOf(error)));
+      put(this.status, make("b", { class: "bad" }, `Nothing was downloaded. ${messageOf(error)}`));
     }
   }
 }

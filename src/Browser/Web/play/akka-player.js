@@ -1,42 +1,45 @@
-// <akka-player> is Akka.Cluster in the browser: one run, its code, its settings, and a comparison with other settings.
-import { openSheet } from "../base/dialogs.js";
+// <akka-player> is Akka.NET in the browser: one run, its code, its settings, and a comparison with other settings.
 import { button, make, put, say } from "../base/dom.js";
-import { messageOf } from "../base/words.js";
+import { shorten } from "../base/words.js";
 import { promptOf } from "../run/console.js";
 import { helpButton, PageNotice } from "../run/page.js";
+import { isStandalone } from "../run/program-console.js";
 import { RunTransport } from "../run/transport.js";
 import { RunView } from "../run/view.js";
 import { loadApplications } from "./akka-applications.js";
-import { AkkaBackend } from "./akka-backend.js";
-import { AkkaCode, BANK } from "./akka-code.js";
+import { AkkaBackend, isNormalEnd } from "./akka-backend.js";
+import { AkkaCode } from "./akka-code.js";
 import { openAkkaComparison } from "./akka-comparison.js";
+import { HELP_WITH_CLUSTER, HELP_WITHOUT_CLUSTER, openDifferences } from "./akka-help.js";
+import { translated } from "./akka-moves.js";
 import { AkkaPuzzle } from "./akka-puzzle.js";
 import { openQuestions, runOf } from "./akka-questions.js";
 import { AkkaSettings } from "./akka-settings.js";
+import { openAkkaShare } from "./akka-share.js";
+import { AkkaWork, BANK } from "./akka-work.js";
 import { branchesOf } from "./branches.js";
-import { linkField } from "./share.js";
+import { folderOfExample } from "./kept-code.js";
 import { openSpec } from "./spec.js";
-import { Work } from "./work.js";
 
 /** @typedef {import("./types.js").Saved} Saved */
 
 const HOW = "Click a node or a shard. Drag a line between nodes to partition them.";
-const HELP = [
-  "Each box is a node with its own actor system. Click a node to stop, pause or starve it. Drag a line between nodes to partition them.",
-  "A box shows what its node believes. ✓ marks the members that have seen the newest gossip. The moving dots are heartbeats. "
-    + "Phi rates the silence since the last one: past the mark on its bar, that member is unreachable.",
-  "Akka waits a lot. “Next event” hurries through a wait. Drag the slider back and do something else: that begins a branch.",
-];
-const DIFFERENCES = [
-  "Time is virtual, and work takes none of it. A node starts at once, and is never slow unless you starve it.",
-  "All nodes share one thread, so settings of dispatchers have no effect. They also share static fields.",
-  "Packets go through memory in about a millisecond, with no TCP, TLS or DNS. A partition drops them, as the lab does on processes.",
-  "The journal is in the page's memory, and all nodes always reach it. On processes it is Akka.Persistence.Sql.",
-];
+/** The check of a puzzle's whole history waits for the nodes to recover. It gets time in steps, up to a limit. */
+const FINISHING_STEP_MICROS = 2e6;
+const MAX_FINISHING_STEPS = 90;
 
 export class AkkaPlayer extends HTMLElement {
   bar = make("div", { class: "bar" });
-  #ending = make("p", { class: "bad ending" });
+  #title = make("b");
+  #ending = make("p", { class: "ending" });
+  /** What is shown only with a cluster, and only without one. */
+  #ofCluster = {
+    how: make("p", { class: "hint" }, HOW), help: helpButton(...HELP_WITH_CLUSTER),
+    questions: button("Questions", openQuestions, { "aria-keyshortcuts": "q" }),
+    nextEvent: button("Next event", () => this.#hurry(), { "aria-keyshortcuts": "n" }),
+  };
+  #plainHelp = helpButton(...HELP_WITHOUT_CLUSTER);
+  #hasCluster = true;
   #question = make("div", { class: "question" });
   #progress = make("p", { class: "progress", role: "status" });
   /** @type {Saved | undefined} The run that new code or settings will take: the open one, or that of a link. */
@@ -64,20 +67,25 @@ export class AkkaPlayer extends HTMLElement {
       run: (setup, keepsFaults) => this.#rerun(setup, keepsFaults),
       compare: setup => backend.saved && openAkkaComparison(backend.saved, setup, backend.compiled),
     });
-    this.#code = new AkkaCode(backend, { replay: () => this.#replay(), setup: () => this.#next?.setup });
+    this.#code = new AkkaCode(backend, {
+      replay: () => this.#replay(),
+      hideRun: () => this.#setPhase("editing"),
+      settings: () => ({ ...this.#next?.setup, hocon: this.#settings.text }),
+    });
     this.codeOpener = this.#code.opener;
     // Each editor needs the whole height. Until a link has run, both stay to be read.
     this.#code.opener.addEventListener("click", () => backend.frame && this.#settings.show(false));
     this.#settings.opener.addEventListener("click", () => backend.frame && this.#code.show(false));
-    put(this.bar, make("div", { class: "buttons" }, make("b", {}, "Akka.Cluster"), button("What is real here?", () => this.#explain())),
-      make("div", { class: "buttons" }, button("Questions", openQuestions, { "aria-keyshortcuts": "q" }), this.#settings.opener,
+    const { how, help, questions, nextEvent } = this.#ofCluster;
+    put(this.bar, make("div", { class: "buttons" }, this.#title, button("What is real here?", () => this.#explain())),
+      make("div", { class: "buttons" }, make("a", { href: "#new", class: "new-program" }, "New program"), questions, this.#settings.opener,
         button("Save as spec", () => openSpec(backend, () => backend.application())),
-        button("Share", () => this.#share(), { "aria-keyshortcuts": "l" }), helpButton(...HELP)));
-    transport.steps.append(button("Next event", () => this.#hurry(), { "aria-keyshortcuts": "n" }));
+        button("Share", () => this.#next && openAkkaShare(backend, this.#code, this.#next), { "aria-keyshortcuts": "l" }), help, this.#plainHelp));
+    transport.steps.append(nextEvent);
     this.#view.about.after(this.#question, this.#puzzle);
     this.#view.verdict.append(this.#ending, this.#code.whose);
     this.#view.console.head.append(promptOf(backend));
-    this.#view.centre.append(make("p", { class: "hint" }, HOW), transport, branchesOf(backend, { canCompare: false }));
+    this.#view.centre.append(how, transport, branchesOf(backend, { canCompare: false }));
     this.#view.state.hidden = true; // Before the first frame, it would take half of an editor's height.
     this.#view.extras.append(this.#code, this.#settings);
     this.append(this.bar, this.#view, this.#progress);
@@ -96,20 +104,22 @@ export class AkkaPlayer extends HTMLElement {
   }
 
   /** @type {(link: import("./types.js").Link, visit?: {isTrusted?: boolean, codeKey?: string}) => Promise<boolean>} */
-  async open({ saved, question, folder = BANK, edits, showsCode }, { isTrusted, codeKey } = {}) {
+  async open({ saved, question, folder = folderOfExample(BANK), edits, showsCode, drop }, { isTrusted, codeKey } = {}) {
     if (!saved) return false;
     const visit = this.#visits;
-    const work = new Work(folder, this.backend.notice, codeKey, edits);
-    const application = folder.name === BANK.name ? undefined : (await loadApplications()).find(({ name }) => name === folder.name);
+    const work = new AkkaWork(folder, this.backend.notice, drop ? `drop:${drop.name}` : codeKey, edits);
+    if (drop?.files) work.changeAll(drop.files);
+    const application = folder.name === BANK ? undefined : (await loadApplications(folder.kind)).find(({ name }) => name === folder.name);
     const run = application && !saved.branches ? await runOf(application, "example") : saved;
     if (visit !== this.#visits) return false;
     // Settings can name types, so those of a stranger are read first, like code.
     const hasForeignSettings = saved.setup.hocon !== undefined && !isTrusted;
-    const needsCompiler = Boolean(edits || application);
+    const needsCompiler = Boolean(edits || application || !work.hasOriginals);
     this.#application = application;
     this.#next = run;
     this.#hasBroughtRun = run === saved && Boolean(codeKey);
-    this.#code.setWork(work);
+    this.#code.setWork(work, drop?.name);
+    this.#showCluster(folder.name === BANK);
     this.backend.choosePacks(needsCompiler);
     this.#setPhase(hasForeignSettings || needsCompiler ? "editing" : "loading");
     this.#settings.begin(run.setup, hasForeignSettings);
@@ -123,9 +133,13 @@ export class AkkaPlayer extends HTMLElement {
       this.backend.notice.tell("This link carries settings. Read them: they run only when you press Run.");
     } else if (!needsCompiler) {
       return await this.#run(run);
-    } else if (!work.isChanged) {
+    } else if (!work.isChanged || drop?.files) {
+      const { sentence } = this.backend.notice;
       await codeShown;
-      if (visit === this.#visits) await this.#code.run();
+      if (visit !== this.#visits) return true;
+      const running = this.#code.run();
+      if (drop) this.backend.notice.tell([...drop.remarks ?? [], sentence].join(" ").trim());
+      await running;
     }
     return true;
   }
@@ -146,13 +160,28 @@ export class AkkaPlayer extends HTMLElement {
     this.#hasBroughtRun = false;
     this.#unfinished = this.backend.frame?.play?.ending ? saved : undefined;
     put(this.#question);
-    if (puzzle) this.#puzzle.grade(this.backend);
+    if (puzzle) await this.#grade();
     return true;
+  }
+
+  async #grade() {
+    const { backend } = this;
+    const { compiled } = backend;
+    const { trouble } = backend.frame ?? {};
+    for (let step = 0; step < MAX_FINISHING_STEPS && backend.frame?.akka?.program?.clients === "finishing"; step++) {
+      if (!await backend.tryTo({ do: "go", time: backend.frame.now + FINISHING_STEP_MICROS }) || backend.frame?.play?.ending) break;
+    }
+    if (backend.compiled === compiled) this.#puzzle.grade(backend, Object.keys(this.#code.running), Boolean(trouble));
   }
 
   /** @param {Saved} saved A new run plays at once. Nothing can be seen of it before its nodes have started. */
   async #run(saved) {
-    if (!await this.backend.open(saved)) return false;
+    const { saved: own, leftOut } = translated(saved, this.backend.isProgram);
+    if (!await this.backend.open(own)) return false;
+    if (leftOut.length > 0 && !this.backend.frame?.trouble) {
+      const taken = this.backend.isProgram ? "A program takes client commands, with the keys of its description" : "The built-in bank takes bank commands";
+      this.backend.notice.tell(`${taken}. These have no such form, and were left out: ${shorten(leftOut.join("; "), 200)}.`);
+    }
     if (!saved.branches && await this.backend.tryTo({ do: "next" })) this.backend.playback.play();
     return true;
   }
@@ -163,15 +192,29 @@ export class AkkaPlayer extends HTMLElement {
     for (const part of [this.#view.side, this.#view.centre]) part.hidden = phase !== "running";
   }
 
+  /** @param {boolean} hasCluster */
+  #showCluster(hasCluster) {
+    const title = hasCluster ? "Akka.Cluster" : "Akka.NET";
+    this.#hasCluster = hasCluster;
+    say(this.#title, title);
+    document.title = `${title} · ActorLab playground`;
+    for (const part of Object.values(this.#ofCluster)) part.hidden = !hasCluster;
+    this.#plainHelp.hidden = hasCluster;
+  }
+
   /** @param {import("../run/backend.js").Frame} frame */
-  #show({ about, play }) {
+  #show({ about, play, akka }) {
+    const hasCluster = !isStandalone(akka);
+    if (hasCluster !== this.#hasCluster) this.#showCluster(hasCluster);
     say(this.#ending, play?.ending);
+    this.#ending.classList.toggle("bad", !isNormalEnd(play?.ending ?? ""));
     if (play?.saved.branches?.length !== this.#next?.branches?.length) this.#unfinished = undefined;
     this.#next = play?.saved;
     if (!about) return;
     this.#setPhase("running");
     this.#view.console.clear();
-    say(this.#view.about, this.#application?.summary ?? about.summary);
+    const isReplaced = this.#application?.name === "new" && this.backend.source?.isEdited;
+    say(this.#view.about, (isReplaced ? undefined : this.#application?.summary) ?? about.summary);
   }
 
   /** @type {(setup: import("./types.js").Setup, keepsFaults: boolean) => Promise<boolean>} */
@@ -196,32 +239,9 @@ export class AkkaPlayer extends HTMLElement {
   }
 
   #explain() {
-    openSheet("What is real here?",
-      make("p", {}, `This page runs the published assemblies of ${this.backend.about?.paper ?? "Akka.NET"}, unchanged: remoting, gossip, `
-        + "the failure detector, the resolver, singletons, sharding and persistence. The stage only reads their state."),
-      make("h3", {}, "What differs from processes"), DIFFERENCES.map(text => make("p", {}, text)),
-      make("p", {}, make("code", {}, "lab up --run akka"), " starts the same application on real processes."));
-  }
-
-  async #share() {
-    this.backend.pause();
-    const body = make("div", { class: "stack" }, "Making the link…");
-    openSheet("Share this run", body);
-    try {
-      const traceHash = this.backend.frame && (await this.backend.report()).traceHash;
-      const saved = /** @type {Saved} */ (this.#next);
-      const code = this.#code.toShare;
-      const { forLink: hocon } = await this.backend.examine(saved.setup.hocon);
-      put(body, make("p", {}, `The link holds the settings and the commands of all branches${code.edits ? ", and your code" : ""}. `,
-        "No server keeps any of it."),
-        traceHash && !this.#code.runsWhatIsShown
-          && make("p", { class: "warn" }, "Your last changes have not run, so the link lacks them. Press Run first."),
-        await linkField({ saved: { ...saved, setup: { ...saved.setup, hocon } }, ...code }),
-        traceHash && make("p", { class: "hint" }, "Every browser takes the same steps. Their trace hash at this moment: ", make("code", {}, traceHash)),
-        hocon && [make("p", {}, "Of your HOCON, it has only the keys that take effect here, with secrets masked:"), make("pre", {}, hocon)]);
-    } catch (error) {
-      put(body, make("p", { class: "bad" }, messageOf(error)));
-    }
+    const { frame, about, isProgram } = this.backend;
+    const isProgramShown = frame ? isProgram : this.backend.isForOwnCode && this.#code.work?.folder.kind === "program";
+    openDifferences({ akka: about?.paper ?? "Akka.NET", isProgram: isProgramShown, hasCluster: this.#hasCluster });
   }
 }
 

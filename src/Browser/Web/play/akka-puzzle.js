@@ -6,6 +6,8 @@ import { keepProgress } from "./progress.js";
 
 /** @typedef {import("./types.js").Application} Application */
 
+const DESCRIPTION = "AppTest.cs";
+
 /** @param {Application} puzzle */
 function openHint({ hint, fix, script = [] }) {
   const faults = script.filter(line => line.includes(" ")).map(line => line.replace(" ", " s: "));
@@ -34,12 +36,21 @@ export class AkkaPuzzle extends HTMLElement {
     put(this.#result);
   }
 
-  /** @param {import("../run/backend.js").Backend} backend It has just run the puzzle's own settings and faults. */
-  grade({ frame, scenario }) {
+  /**
+   * @param {import("./akka-backend.js").AkkaBackend} backend It has just run the puzzle's own settings and faults.
+   * @param {string[]} changed The paths of the files that differ from the puzzle's.
+   * @param {boolean} lacksSteps Whether the engine has left out one of the faults.
+   */
+  grade({ frame, scenario, isProgram }, changed, lacksSteps) {
     if (!this.posed || !frame || !scenario?.verdicts) return;
     const name = pathOf(this.posed.name);
     const unmet = scenario.verdicts.find(({ standing }) => standing === "broken") ?? scenario.verdicts.find(({ standing }) => standing !== "holds");
-    if (frame.play?.ending || frame.trouble) {
+    const clients = frame.akka?.program?.clients;
+    if (isProgram && changed.some(path => !path.startsWith("App/"))) {
+      put(this.#result, make("b", {}, "Not solved: "), `${DESCRIPTION} grades the puzzle, so change only the files in App.`);
+    } else if (isProgram && clients === "none") {
+      put(this.#result, make("b", {}, "Not solved: "), `${DESCRIPTION} did not compile with your code, so nothing was checked.`);
+    } else if (unmet?.standing !== "broken" && (frame.play?.ending || lacksSteps || (isProgram && clients !== "finished"))) {
       put(this.#result, make("b", {}, "Not solved: "), "the run did not get through all faults.");
     } else if (unmet) {
       const standing = unmet.standing === "broken" ? "is broken" : "could not be checked";

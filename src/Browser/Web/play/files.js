@@ -1,30 +1,58 @@
-// The lab's files come into the page by being chosen, or dropped on it.
-import { make, onEvent } from "../base/dom.js";
+// Files come into the page by being chosen, or dropped on it: a run that the lab has written, or a reader's program.
+import { button, make, onEvent } from "../base/dom.js";
 import { Engine } from "./engine.js";
 import { base64Of } from "./links.js";
 import { index } from "./site.js";
 
+/** @typedef {File | FileSystemEntry} Brought An entry is a dropped folder. */
+
 const MAX_MEBIBYTES = 16;
 const SECONDS_TO_READ = 180;
 
-export function filePicker() {
-  const input = make("input", { type: "file", accept: ".json" });
+/** @param {import("../base/dom.js").Attributes} attributes */
+function fileInput(attributes) {
+  const input = make("input", { type: "file", ...attributes });
   input.addEventListener("change", () => {
-    if (input.files?.length) input.dispatchEvent(new CustomEvent("file", { bubbles: true, detail: input.files[0] }));
+    if (input.files?.length) input.dispatchEvent(new CustomEvent("files", { bubbles: true, detail: [...input.files] }));
     input.value = ""; // or the same file, written anew, could not be chosen again
   });
-  return make("label", { class: "picker" }, "Open a file of lab check --out or lab simulate --out, or drop it on the page: ", input);
+  return input;
 }
 
-/** @param {(file: File) => void} open */
+export const filePicker = () =>
+  make("label", { class: "picker" }, "Open a file of lab check --out or lab simulate --out, or drop it on the page: ", fileInput({ accept: ".json" }));
+
+/** The buttons that choose a program. */
+export function programPickers() {
+  const folder = fileInput({ webkitdirectory: "", hidden: "" });
+  const files = fileInput({ multiple: "", hidden: "" });
+  return [button("Open a folder…", () => folder.click()), button("Open a zip or files…", () => files.click()), folder, files];
+}
+
+/** @param {DataTransferItem} item It can be read only during its event. */
+function broughtBy(item) {
+  const entry = item.webkitGetAsEntry();
+  return (entry?.isDirectory ? entry : item.getAsFile()) ?? [];
+}
+
+/** @param {(items: Brought[]) => void} open */
 export function listenForFiles(open) {
-  onEvent(document.body, "file", open);
-  addEventListener("dragover", event => event.dataTransfer?.types.includes("Files") && event.preventDefault());
-  addEventListener("drop", event => {
-    if (!event.dataTransfer?.files.length) return;
-    event.preventDefault();
-    open(event.dataTransfer.files[0]);
-  });
+  onEvent(document.body, "files", open);
+  for (const type of /** @type {const} */ (["dragover", "drop"])) {
+    addEventListener(type, event => {
+      if (!event.dataTransfer?.types.includes("Files")) return;
+      event.preventDefault();
+      event.stopPropagation(); // The editor would insert the file's name.
+      const items = type === "drop" ? [...event.dataTransfer.items].flatMap(broughtBy) : [];
+      if (items.length > 0) open(items);
+    }, { capture: true });
+  }
+}
+
+/** @param {Brought[]} items Gives the file, if they are one file that may hold a run. */
+export function runFileIn([first, ...others]) {
+  const isRun = /\.json$/i.test(first.name) && !/secrets\./i.test(first.name);
+  return others.length === 0 && first instanceof File && !first.webkitRelativePath && isRun ? first : undefined;
 }
 
 /**

@@ -124,6 +124,7 @@ function catalogue(progress) {
   const lessons = shelf("entries", "Lessons", lessonRows(progress), "The course, in its order: predict, run, and read why.");
   const locks = shelf("entries", "Locks over shared variables", modelRows(true), "You choose which process takes the next step.");
   const own = shelf("entries", "Write your own", [
+    rowOf("#new", { name: "your Akka.NET program", summary: "Start from 20 lines, paste your own, or drop a project's folder or zip on the page." }),
     rowOf("#own", { name: "your algorithm", summary: "Start from a lock server in one file." }),
     ...index.exercises.map(exercise => rowOf(`#exercise/${exercise.name}`, exercise)),
   ], "The page compiles it, and keeps your work.");
@@ -152,7 +153,8 @@ export class Gallery extends HTMLElement {
       put(this, welcome(this.#beginnings), this.#catalogue, make("p", {}, filePicker()),
         make("p", {}, make("a", { href: "THIRD-PARTY.txt" }, "Licences of the libraries in this site")));
     }
-    put(this.#beginnings, continuationOf(progress), make("a", { href: "#raft" }, "Watch Raft"), make("a", { href: `#${AKKA}` }, "Split an Akka cluster"));
+    put(this.#beginnings, continuationOf(progress), make("a", { href: "#raft" }, "Watch Raft"), make("a", { href: `#${AKKA}` }, "Split an Akka cluster"),
+      make("a", { href: "#new" }, "Run your Akka.NET code"));
     update(this.#catalogue, progress, () => catalogue(progress));
   }
 }

@@ -1,6 +1,7 @@
 // The address of a run. It is a name, such as #raft, or #1/ and the whole run: JSON, deflated, in base64url.
 // Links are stored data. A new form gets a new number, and this one is read for ever.
 import { linkOfQuestion } from "./akka-questions.js";
+import { folderOfExample, linkOfDropped } from "./kept-code.js";
 import { AKKA, algorithmOf, firstRunOf, index, loadJson, parse, puzzleOf } from "./site.js";
 import { disguiseOf } from "./topics.js";
 import { arePaths, PATH_RULE, withoutRemoved } from "./work.js";
@@ -68,7 +69,7 @@ async function unpack(letters) {
   const link = await inflate(letters).catch(error => Promise.reject(error instanceof RangeError ? error : new Error(DAMAGED)));
   if (!link || !isSound(link)) throw new Error(DAMAGED);
   if (!arePaths(Object.keys(withoutRemoved(link.edits ?? {})))) throw new Error(PATH_RULE);
-  return link;
+  return { ...link, drop: undefined }; // Only the reader can drop a program, which then runs at once.
 }
 
 /**
@@ -98,10 +99,16 @@ function scenarioNamed(typed) {
   return found ? [found, ...mutant].join(":") : typed;
 }
 
-/** @type {(name: string) => Promise<Link>} The name is that of an application or a question, or empty. */
-async function linkOfAkka(name) {
+/**
+ * @param {string} name That of a program or a question, or empty.
+ * @param {boolean} [isTodays] Whether it is today's version of the program even if this browser keeps changes to an earlier one.
+ * @returns {Promise<Link>}
+ */
+async function linkOfAkka(name, isTodays) {
   const saved = { setup: { name: AKKA } };
-  if (index.actors.some(known => known.name === name)) return { saved, folder: { kind: "actors", name }, showsCode: true };
+  if (index.programs.some(known => known.name === name)) {
+    return { saved, folder: isTodays ? { kind: "program", name } : folderOfExample(name), showsCode: true };
+  }
   return name ? await linkOfQuestion(name) : { saved };
 }
 
@@ -110,11 +117,13 @@ async function linkOfAkka(name) {
  * @returns {Promise<Link>}
  */
 export async function readLink(fragment) {
-  const [typed, second = ""] = fragment.replace(/%3A/gi, ":").split("/");
+  const [typed, second = "", third = ""] = fragment.replace(/%3A/gi, ":").split("/");
   const first = typed.toLowerCase();
   if (first === VERSION) return await unpack(second);
   if (/^\d+$/.test(first)) throw new Error("This link was made by a newer playground than this one.");
-  if (NAMES_OF_AKKA.includes(slugOf(first))) return await linkOfAkka(slugOf(second));
+  if (NAMES_OF_AKKA.includes(slugOf(first))) return await linkOfAkka(slugOf(second), slugOf(third) === "program");
+  if (first === "new") return await linkOfAkka(first);
+  if (first === "dropped") return linkOfDropped({ name: slugOf(second) });
   if (first === "own") return { folder: { kind: "own", name: "own" } };
   if (first === "exercise") return { folder: { kind: "exercise", name: slugOf(second) } };
   if (first === "figure") return await figureOf(slugOf(second));

@@ -3,9 +3,10 @@
 import { fill, make, put } from "../base/dom.js";
 import { headerOf, listenToKeys } from "../run/page.js";
 import { LessonDetour } from "./detour.js";
-import { listenForFiles, readRun } from "./files.js";
+import { listenForFiles, readRun, runFileIn } from "./files.js";
 import { Gallery } from "./gallery.js";
 import { RunHistory } from "./history.js";
+import { freeName, linkOfDropped } from "./kept-code.js";
 import { readLink } from "./links.js";
 import { RunPlayer } from "./player.js";
 import { AKKA, loadIndex } from "./site.js";
@@ -54,7 +55,7 @@ class Playground {
     // A page is built only after the browser has tried to restore its place, so the place is kept when a link is followed.
     this.#page.addEventListener("click", () => history.replaceState({ ...history.state, scrollY }, ""));
     listenToKeys();
-    listenForFiles(file => this.#openFile(file));
+    listenForFiles(items => this.#openFiles(items));
     addEventListener("hashchange", () => this.#visit());
     this.#visit();
   }
@@ -74,7 +75,7 @@ class Playground {
     this.#front.show();
   }
 
-  /** @param {import("./types.js").Link} [dropped] A file's run, which has no address. */
+  /** @param {import("./types.js").Link} [dropped] What files have brought, which the address does not hold. */
   async #visit(dropped) {
     const { hash } = location;
     const [kind, ...parts] = hash.slice(1).toLowerCase().split("/");
@@ -131,14 +132,13 @@ class Playground {
   async #openRun(link, resumes, left) {
     const tests = testsForRun(link.saved?.setup.name ?? "");
     const isShared = link.saved && /^#(\d+|figure)\//i.test(location.hash);
-    if (link.folder ? link.folder.kind === "actors" : link.saved?.setup.name === AKKA) {
+    if (link.folder ? ["actors", "program"].includes(link.folder.kind) : link.saved?.setup.name === AKKA) {
       const { AkkaPlayer } = await import("./akka-player.js");
       if (left.aborted) return false;
       this.#akka ??= new AkkaPlayer(this.#player.notice);
       this.#history.watch(this.#akka.backend);
       this.#show(this.#akka);
       this.#tabs.show("Explore", tests, this.#akka.codeOpener);
-      document.title = `Akka.Cluster · ${TITLE}`;
       const codeKey = link.edits || (isShared && link.folder) ? hashOf(location.hash) : undefined;
       const isTrusted = resumes || !isShared || !this.#detour.hidden;
       return this.#akka.open(isShared ? { ...link, question: undefined } : link, { isTrusted, codeKey });
@@ -149,16 +149,23 @@ class Playground {
     return this.#player.open(link, { codeKey: link.edits && hashOf(location.hash), resumes, showsFigure });
   }
 
-  /** @param {File} file */
-  async #openFile(file) {
+  /** @param {import("./files.js").Brought[]} items If they are refused, what is open stays open. */
+  async #openFiles(items) {
     const { backend, notice } = this.#player;
+    const runFile = runFileIn(items);
     closeDialogs();
     backend.pause();
-    notice.tell("Reading the file…");
+    notice.tell(runFile ? "Reading the file…" : "Reading the files…");
     try {
-      const saved = await readRun(file);
-      history.pushState(null, "", "#file");
-      this.#visit({ saved });
+      if (runFile) {
+        const saved = await readRun(runFile);
+        history.pushState(null, "", "#file");
+        return this.#visit({ saved });
+      }
+      const { name, files, remarks } = await (await import("./drop.js")).readProgram(items);
+      const link = linkOfDropped({ name: freeName(name), files, remarks });
+      history.pushState(null, "", `#dropped/${link.drop?.name}`);
+      this.#visit(link);
     } catch (error) {
       notice.tell(error);
     }

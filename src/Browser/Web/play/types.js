@@ -21,7 +21,7 @@
  * @typedef {{file: string, assemblies: string[]}} Pack
  * @typedef {{holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
  *   chapters: {title: string, topics: Topic[]}[], paths: Path[], featured: Record<string, Record<string, string>>,
- *   course: {lesson: string, topic: string, chapter: string}[], readings: string[], actors: {name: string}[], programs?: {name: string}[],
+ *   course: {lesson: string, topic: string, chapter: string}[], readings: string[], actors: {name: string}[], programs: {name: string}[],
  *   lessons: {name: string, title: string, steps: number}[], packs: Record<string, Pack>}} Index
  *   `featured` has the titles of puzzles, by topic and mutant. `readings` are the names that may follow #read/.
  * @typedef {{name: string, title: string, summary: string, lessons: string[], finale: {href: string, title: string}}} Path
@@ -34,11 +34,12 @@
  *   has only a time. A spec looks for the words of `shows` on the page.
  * @typedef {{name: string, title: string, summary: string, values?: Record<string, number>, settings?: string[], script?: string[],
  *   answersFrom?: number, hint?: string, fix?: {file: string, wrong: string, right: string}}} Application
- *   Actors that a reader can edit. One with a script, like that of a question, is a puzzle.
+ *   A program that a reader can edit. One with a script, like that of a question, is a puzzle.
  * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own, exercise, actors or program.
  * @typedef {{saved?: Saved, folder?: Folder, edits?: import("./work.js").Edits, puzzle?: string, shows?: string[], valency?: boolean,
- *   hidesFigure?: boolean, showsCode?: boolean, question?: Question}} Link
- *   What an address asks for. A figure of the course `shows` the figures with these titles.
+ *   hidesFigure?: boolean, showsCode?: boolean, question?: Question,
+ *   drop?: {name: string, files?: Record<string, string>, remarks?: string[]}}} Link
+ *   What an address asks for. A figure of the course `shows` the figures with these titles. A `drop` has files when it is new.
  */
 
 export {};

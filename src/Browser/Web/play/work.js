@@ -9,7 +9,8 @@ const ENDINGS = {
 /** The program that a reader has brought. It has no originals. */
 const DROPPED = "dropped";
 
-const MAX_FILES = 200;
+export const MAX_FILES = 200;
+export const MAX_LETTERS = 500_000;
 const MAX_PATH_LENGTH = 200;
 const NAME = /^[\p{L}\p{N}_.@#+(][\p{L}\p{M}\p{N}_.@#+(),'&= -]*$/u;
 
@@ -51,6 +52,8 @@ export class Work {
     this.key = `actorlab.code.1 ${folder.kind} ${folder.name} ${ofLink}`.trim();
     /** @type {Record<string, string>} The lab's files, once they are loaded. */
     this.originals = {};
+    /** @type {Record<string, string>} Files that are compiled with the others, and have no tab. */
+    this.unlisted = {};
     this.isFromLink = ofLink !== "";
     const edits = this.#stored() ?? linkEdits;
     /** @type {Edits} The files that differ from those. */

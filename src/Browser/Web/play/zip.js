@@ -12,7 +12,7 @@ const shorts = (...values) => values.flatMap(value => [value & 255, (value >>> 8
 const longs = (...values) => values.flatMap(value => shorts(value, value >>> 16));
 
 /** @param {Uint8Array} bytes */
-function crc32(bytes) {
+export function crc32(bytes) {
   let crc = ~0;
   for (const byte of bytes) {
     crc ^= byte;

@@ -1,0 +1,54 @@
+// Downloads the files of the editor as a zip, and says how to run them.
+import { openSheet } from "../base/dialogs.js";
+import { download, make } from "../base/dom.js";
+import { projectAround } from "./akka-released.js";
+import { loadSettings } from "./site.js";
+import { isSource } from "./work.js";
+import { zipOf } from "./zip.js";
+
+/** @typedef {Record<string, string>} Files */
+
+const PROJECT_ADVICE = "Several files need a project first: put a .csproj beside them, with OutputType Exe and the packages that they use.";
+const PACKAGE_ADVICE = "First name its packages at the top of the file, in lines such as “#:package Akka@1.5.*”, "
+  + "and add the line “#:property PublishAot=false”.";
+
+/** @param {string} path */
+const quoted = path => /^[\w./-]+$/.test(path) ? path : `"${path}"`;
+
+/** @type {(files: Files) => {commands: string[][], advice?: string}} Each command comes with what it does. */
+function commandsFor(files) {
+  const paths = Object.keys(files);
+  const description = paths.find(path => isSource(path) && /^#:project /m.test(files[path]));
+  const sources = paths.filter(path => isSource(path) && path !== description);
+  const projects = paths.filter(path => path.endsWith(".csproj"));
+  const programs = projects.filter(path => /Exe\s*<\/OutputType>|Sdk\.(Web|Worker)/i.test(files[path]) && !/Test\.Sdk|xunit/.test(files[path]));
+  const hasCluster = paths.some(path => /Akka\.Cluster|provider\s*[=:]\s*"?cluster/i.test(files[path]));
+  if (projects.length === 0 && sources.length > 1) return { commands: [["dotnet run", ""]], advice: PROJECT_ADVICE };
+  const commands = projects.length > 0
+    ? (programs.length > 0 ? programs : projects).map(path => [`dotnet run --project ${quoted(path)}`, hasCluster ? "one node, without the lab" : ""])
+    : [[`dotnet run ${quoted(sources[0] ?? "Program.cs")}`, ""]];
+  const app = description ?? (programs.length === 1 ? programs[0] : undefined);
+  if (hasCluster && app) commands.push([`lab up --app ${quoted(app)}`, "processes, with a console for faults"]);
+  if ((hasCluster || description) && app) commands.push([`lab simulate --app ${quoted(app)} --runs 20`, "simulation, with random faults"]);
+  const lacksPackages = projects.length === 0 && !/^#:package /m.test(files[sources[0]] ?? "");
+  return { commands, advice: lacksPackages ? PACKAGE_ADVICE : undefined };
+}
+
+/**
+ * @param {import("./akka-work.js").AkkaWork} work
+ * @param {string} name Of the zip.
+ * @param {{hocon?: string, nodes: number}} settings The HOCON is what a link would hold, and is missing if it was not edited.
+ */
+export async function downloadWork(work, name, { hocon, nodes }) {
+  const isReleased = work.folder.kind === "actors";
+  const files = isReleased ? await projectAround(work.files, hocon ?? await loadSettings(), nodes) : work.filesWith(hocon);
+  const { commands, advice } = commandsFor(files);
+  const width = Math.max(...commands.map(([command]) => command.length));
+  const ofSettings = isReleased || work.hasSettingsFile
+    ? "Your Settings are in bank.hocon. As in a link, it has only these keys that take effect here, with secrets masked:"
+    : "Your Settings are not in these files. To keep them, give them to the program with AddHocon, or in its own HOCON:";
+  download(`${name}.zip`, zipOf(files));
+  openSheet("Run it on your machine", make("p", {}, `Unpack ${name}.zip. With the .NET 10 SDK, run in its folder:`),
+    make("pre", {}, commands.map(([command, what]) => what ? `${command.padEnd(width)}   # ${what}` : command).join("\n")),
+    advice && make("p", {}, advice), hocon ? [make("p", { class: "warn" }, ofSettings), make("pre", {}, hocon)] : undefined);
+}

@@ -1,0 +1,148 @@
+// Reads a program from what a reader has dropped or chosen: a folder, some files, or a zip. None of it leaves the page.
+import { shorten } from "../base/words.js";
+import { entriesOfZip } from "./unzip.js";
+import { arePaths, isSource, MAX_FILES, MAX_LETTERS, PATH_RULE } from "./work.js";
+
+/** @typedef {import("./unzip.js").Entry} Entry */
+
+const MAX_ENTRIES = 5_000;
+/** In UTF-16, that is as much as a whole program may have. */
+const MAX_FILE_BYTES = 2 * MAX_LETTERS;
+const MAX_NAMED = 5;
+
+const SKIPPED_FOLDER = /^(bin|obj|node_modules|__MACOSX|TestResults|\..*)$/i;
+const CLUTTER = /^(\._.*|\.DS_Store|Thumbs\.db|desktop\.ini)$|\.(dll|exe|pdb|so|dylib|png|jpe?g|gif|ico|pdf|zip|gz|nupkg|db|sqlite|woff2?|ttf|mp4)$/i;
+const SECRET_NAME = /^(\.env([.-].*|rc)?|(.*\.)?secrets(\..*)?\.(json|config|ya?ml)|id_(rsa|dsa|ecdsa|ed25519).*|\.(npmrc|netrc|pgpass))$/i;
+const SECRET_ENDING = /\.(env|key|pem|pfx|p12|p8|ppk|snk|crt|cer|der|jks|keystore|pubxml|publishsettings)$/i;
+/** What the compiler and a program's configuration read. */
+const ESSENTIAL = /\.(cs|csproj|props|hocon|conf|config)$|(^|\/)(appsettings[^/]*|launchSettings)\.json$/i;
+
+const TOO_LARGE = `This program is too large for the page, which takes ${MAX_FILES} files and ${MAX_LETTERS.toLocaleString("en")} letters: `
+  + "drop only the folder of one project.";
+
+/** @type {(file: File, path: string) => Entry} */
+const entryOf = (file, path) => ({ path, size: file.size, read: async () => new Uint8Array(await file.arrayBuffer()) });
+
+/** @type {(item: FileSystemEntry, entries: Entry[], seen: {count: number}) => Promise<void>} Adds the files at and below an item. */
+async function walk(item, entries, seen) {
+  if (++seen.count > MAX_ENTRIES) throw new Error(TOO_LARGE);
+  if (item.isFile) {
+    entries.push(entryOf(await new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (item).file(resolve, reject)), item.fullPath));
+  } else if (!SKIPPED_FOLDER.test(item.name)) {
+    const reader = /** @type {FileSystemDirectoryEntry} */ (item).createReader();
+    /** @type {() => Promise<FileSystemEntry[]>} Each call gives some more, and the last gives none. */
+    const readSome = () => new Promise((resolve, reject) => reader.readEntries(resolve, reject));
+    for (let some = await readSome(); some.length > 0; some = await readSome()) {
+      for (const child of some) await walk(child, entries, seen);
+    }
+  }
+}
+
+/** @param {import("./files.js").Brought[]} items */
+async function entriesOf(items) {
+  const [first] = items;
+  if (items.length === 1 && first instanceof File && /\.zip$/i.test(first.name)) return await entriesOfZip(first);
+  /** @type {Entry[]} */
+  const entries = [];
+  const seen = { count: 0 };
+  for (const item of items) {
+    if (item instanceof File) entries.push(entryOf(item, item.webkitRelativePath || item.name));
+    else await walk(item, entries, seen);
+  }
+  return entries;
+}
+
+/** @param {Uint8Array} bytes Without a byte order mark, UTF-16 shows in the zeros of its ASCII letters. */
+function encodingOf([first, second, third, fourth]) {
+  if ((first === 0xff && second === 0xfe) || (first && second === 0 && third && fourth === 0)) return "utf-16le";
+  if ((first === 0xfe && second === 0xff) || (first === 0 && second && third === 0 && fourth)) return "utf-16be";
+  return "utf-8";
+}
+
+/** @param {Uint8Array} bytes Gives undefined if they are not text. */
+function textOf(bytes) {
+  let text;
+  try {
+    text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+  } catch {
+    text = new TextDecoder("windows-1252").decode(bytes).replace(/^ï»¿/, "");
+  }
+  if (text.includes("\0")) return undefined;
+  // A download is in UTF-8, whatever the file was in.
+  return text.replace(/\r+\n|\r/g, "\n").replace(/^(<\?xml[^>]*encoding=["'])(?!utf-8)[\w-]+/i, "$1utf-8");
+}
+
+/** @param {[string, string][]} files */
+const fits = files => files.length <= MAX_FILES && files.reduce((sum, [, text]) => sum + text.length, 0) <= MAX_LETTERS;
+
+/** @param {string[]} paths Gives the folders that all of them are in, from the top. */
+function commonFoldersOf(paths) {
+  const folders = paths[0].split("/").slice(0, -1);
+  while (folders.length > 0 && !paths.every(path => path.startsWith(`${folders.join("/")}/`))) folders.pop();
+  return folders;
+}
+
+/** @type {(paths: string[], why: string) => string[]} A sentence about the files that were left out, if there are any. */
+function leftOut(paths, why) {
+  const names = paths.slice(0, MAX_NAMED).map(path => shorten(path.slice(path.lastIndexOf("/") + 1), 60)).join(", ");
+  return paths.length > 0 ? [`Left out, ${why}: ${names}${paths.length > MAX_NAMED ? ` and ${paths.length - MAX_NAMED} more` : ""}.`] : [];
+}
+
+/** @param {Entry[]} entries Sorts them out by their names and sizes, and reads only those that may belong to the program. */
+async function readTexts(entries) {
+  /** @type {[string, string][]} */
+  const texts = [];
+  /** @type {Record<"secret" | "large" | "unusable", string[]>} */
+  const left = { secret: [], large: [], unusable: [] };
+  for (const entry of entries) {
+    const parts = entry.path.normalize().split("/").filter(part => part !== "" && part !== ".");
+    const path = parts.join("/");
+    const name = parts.pop() ?? "";
+    if (parts.some(part => part !== ".." && SKIPPED_FOLDER.test(part)) || CLUTTER.test(name)) continue;
+    if (SECRET_NAME.test(name) || SECRET_ENDING.test(name)) {
+      left.secret.push(path);
+    } else if (entry.size > MAX_FILE_BYTES) {
+      if (ESSENTIAL.test(path)) throw new Error(TOO_LARGE);
+      left.large.push(path);
+    } else {
+      if (texts.length > MAX_ENTRIES) throw new Error(TOO_LARGE);
+      const text = textOf(await entry.read());
+      if (text !== undefined) texts.push([path, text]);
+      else if (ESSENTIAL.test(path)) left.unusable.push(path);
+    }
+  }
+  return { texts, left };
+}
+
+/**
+ * @param {import("./files.js").Brought[]} items
+ * @returns {Promise<{name: string, files: Record<string, string>, remarks: string[]}>} A refusal is thrown, as one sentence.
+ */
+export async function readProgram(items) {
+  const { texts, left } = await entriesOf(items).then(readTexts).catch(error =>
+    Promise.reject(error instanceof DOMException ? new Error("The browser cannot read these files: put them into a zip, and drop that.") : error));
+  if (!texts.some(([path]) => isSource(path))) {
+    throw new Error("There is no C# in this. Drop a program's folder, its files or its zip, or a .json file of lab check --out.");
+  }
+  const top = commonFoldersOf(texts.map(([path]) => path));
+  /** @type {[string, string][]} */
+  let files = texts.map(([path, text]) => [path.split("/").slice(top.length).join("/"), text]);
+  left.unusable.push(...files.map(([path]) => path).filter(path => !arePaths([path])));
+  files = files.filter(([path]) => arePaths([path]));
+  if (!fits(files)) {
+    left.large.push(...files.map(([path]) => path).filter(path => !ESSENTIAL.test(path)));
+    files = files.filter(([path]) => ESSENTIAL.test(path));
+  }
+  if (!fits(files)) throw new Error(TOO_LARGE);
+  if (!files.some(([path]) => isSource(path)) || !arePaths(files.map(([path]) => path))) throw new Error(PATH_RULE);
+  files.sort(([one], [other]) => Number(isSource(other)) - Number(isSource(one)) || one.localeCompare(other));
+  const [project] = files.find(([path]) => path.endsWith(".csproj")) ?? [items[0].name];
+  return {
+    name: top[0] ?? project.replace(/^.*\/|\.\w+$/g, ""),
+    files: Object.fromEntries(files),
+    remarks: [
+      ...leftOut(left.secret, "unread, because such files hold secrets"), ...leftOut(left.large, "to keep the program small enough"),
+      ...leftOut(left.unusable, "because the page cannot use their names or contents"),
+    ],
+  };
+}
