@@ -56,7 +56,9 @@ export class AkkaCode extends CodePanel {
     super.changed();
   }
 
+  /** An example's first file has its actors. */
   introduce() {
+    this.sources.open(Object.keys(this.work?.files ?? {})[0] ?? "");
     put(this.status, "Edit the code. Run repeats the same faults with your changes.");
   }
 
