@@ -3,12 +3,12 @@
 using Akka.Actor;
 
 using var system = ActorSystem.Create("demo");
-var counter = system.ActorOf(Props.Create(() => new Counter()), "counter");
+var counter = system.ActorOf<Counter>("counter");
 
 for (var amount = 1; ; amount++)
 {
-    var total = await counter.Ask<int>(new Add(amount), TimeSpan.FromSeconds(3));
-    Console.WriteLine($"Added {amount}, which makes {total}.");
+    var total = await counter.Ask<int>(new Add(amount));
+    Console.WriteLine($"The total is {total}.");
     await Task.Delay(TimeSpan.FromSeconds(1));
 }
 
@@ -18,5 +18,9 @@ class Counter : ReceiveActor
 {
     private int _total;
 
-    public Counter() => Receive<Add>(add => Sender.Tell(_total += add.Amount));
+    public Counter() => Receive<Add>(add =>
+    {
+        _total += add.Amount;
+        Sender.Tell(_total);
+    });
 }

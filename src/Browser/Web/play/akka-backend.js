@@ -1,5 +1,6 @@
 // The back end of Akka.Cluster in the browser. Its engine has a runtime of its own, and speaks the protocol of the algorithms' engine.
 import { seconds } from "../base/words.js";
+import { isStandalone } from "../run/program-console.js";
 import { requestsIn } from "./akka-released.js";
 import { Engine } from "./engine.js";
 import { EngineBackend } from "./engine-backend.js";
@@ -25,6 +26,9 @@ export class AkkaBackend extends EngineBackend {
   constructor(notice) {
     super(notice);
     this.engine.packs.add("akka");
+    this.frames.add(({ akka }) => {
+      if (isStandalone(akka)) this.firstCommand = "program output";
+    });
   }
 
   get whichCode() {

@@ -168,8 +168,10 @@ export class AkkaPlayer extends HTMLElement {
     const { backend } = this;
     const { compiled } = backend;
     const { trouble } = backend.frame ?? {};
-    for (let step = 0; step < MAX_FINISHING_STEPS && backend.frame?.akka?.program?.clients === "finishing"; step++) {
-      if (!await backend.tryTo({ do: "go", time: backend.frame.now + FINISHING_STEP_MICROS }) || backend.frame?.play?.ending) break;
+    const isOpen = () => backend.frame?.akka?.program?.clients === "finishing" && !backend.frame.play?.ending
+      && !backend.scenario?.verdicts?.some(({ standing }) => standing === "broken");
+    for (let step = 0; step < MAX_FINISHING_STEPS && isOpen(); step++) {
+      if (!await backend.tryTo({ do: "go", time: (backend.frame?.now ?? 0) + FINISHING_STEP_MICROS })) return;
     }
     if (backend.compiled === compiled) this.#puzzle.grade(backend, Object.keys(this.#code.running), Boolean(trouble));
   }
