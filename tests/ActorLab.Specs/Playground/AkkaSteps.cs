@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Text.Json.Nodes;
 using ActorLab.Specs.Live;
 using Microsoft.Playwright;
@@ -19,6 +20,23 @@ internal static class AkkaSteps
         await page.Shows("akka-stage .node");
         await page.EvaluateAsync($$"""second => ({{Backend}}.pause(), {{Backend}}.tryTo({ do: "go", time: second * 1e6 }))""", second);
         await page.Shows(".clock", $"{second}.0 s");
+    }
+
+    /// <summary>Presses Download, and gives the text of each file in the zip, by path.</summary>
+    public static async Task<Dictionary<string, string>> DownloadFiles(this IPage page)
+    {
+        var download = await page.RunAndWaitForDownloadAsync(() => page.Press("Download"));
+        await page.Shows("dialog", "dotnet run");
+        await page.Keyboard.PressAsync("Escape");
+        await using var zip = await ZipFile.OpenReadAsync(await download.PathAsync());
+        var files = new Dictionary<string, string>();
+        foreach (var entry in zip.Entries)
+        {
+            using var reader = new StreamReader(await entry.OpenAsync());
+            files[entry.FullName] = await reader.ReadToEndAsync();
+        }
+
+        return files;
     }
 
     public static async Task<string> TraceHash(this IPage page) => (string)(await page.AskEngine("""{"do": "report"}"""))["traceHash"]!;

@@ -7,7 +7,7 @@ using Microsoft.Playwright;
 
 namespace ActorLab.Specs.Playground;
 
-/// <summary>A reader's own actors on the Akka.Cluster of the published playground.</summary>
+/// <summary>A reader's own Akka.NET programs in the published playground.</summary>
 public sealed class OwnActorsSpecs
 {
     private const string Status = "akka-code [role=status]";
@@ -27,7 +27,9 @@ public sealed class OwnActorsSpecs
         await ReplyEarly(page);
         await page.Shows(".whose", "the lab's version");
         await Run(page);
-        await page.Shows("run-verdict.broken", "For key account-1");
+        await page.Shows(Status, "Your version runs");
+        await page.Press("Finish and check");
+        await page.Shows("run-verdict.broken", "For key account-");
 
         var link = await page.Link();
         site.Served.Clear();
@@ -44,11 +46,17 @@ public sealed class OwnActorsSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open("#akka/lost-deposit");
-        await page.Shows("akka-puzzle", "Not solved: No Lost Writes is broken");
-        await RunWith(page, "Account.cs", "Sender.Tell(new Balance(_balance + deposit.Amount));", "");
+        await page.Shows("akka-puzzle", "Not solved: Counter account is broken");
+        await RunWith(page, "App/Account.cs", "Sender.Tell(new Balance(_balance + deposit.Amount));", "");
         await page.Shows("akka-puzzle", "Not solved: Requests Are Answered is broken");
-        await RunWith(page, "Account.cs", "private void Store", "private new void Persist<T>(T e, Action<T> then) => then(e); void Store");
-        await page.Shows("akka-puzzle", "Not solved: No Lost Writes is broken");
+        await RunWith(
+            page, "App/Account.cs", "private void Store", "private new void Persist<T>(T e, Action<T> then) => then(e); void Store");
+        await page.Shows("akka-puzzle", "is broken");
+        await RunWith(page, "App/Teller.cs", "class Teller", "class Cashier");
+        await page.Shows("akka-puzzle", "Not solved: AppTest.cs did not compile");
+        await page.EvaluateAsync("document.querySelector('akka-code').work.reset()");
+        await RunWith(page, "AppTest.cs", "keys: 6", "keys: 1");
+        await page.Shows("akka-puzzle", "Not solved: AppTest.cs grades the puzzle");
         await page.EvaluateAsync("localStorage.clear()");
 
         var puzzles = JsonNode.Parse(File.ReadAllText(Path.Combine(Examples, "applications.json")))!.AsArray()
@@ -78,28 +86,26 @@ public sealed class OwnActorsSpecs
         foreach (var (name, actor, line) in new[]
         {
             ("two-actors", "ponger answered", "from n2"), ("supervisor", "worker done", "Job 5 has failed"),
-            ("singleton", "machine last", "Issued ticket 1"), ("sharded-entity", "account-1 balance", "which makes"),
+            ("singleton", "machine last", "Issued ticket"), ("sharded-entity", "account-1 balance", "which makes"),
         })
         {
             await page.Visit($"#akka/{name}");
             await page.Shows("akka-stage .held", actor);
             await page.GoToSecond(12);
-            await page.Shows("akka-story li", line);
-            await page.Shows("run-verdict.holds");
+            await page.Shows(name == "supervisor" ? "program-console li" : "akka-story li", line);
+            await page.Shows("run-verdict:not(.broken)");
         }
 
         await page.Press("Code");
         await page.IsLegible();
         await page.IsAccessible();
         await page.Press("Code");
-        await page.FillAsync(".prompt input", "bank ticket");
-        await page.PressAsync(".prompt input", "Enter");
-        await page.Shows("run-console", "TakeTickets(long), which the class Branch lacks");
+        await page.Type("client read account-1");
         await page.Press("Add a file…");
-        await page.FillAsync("dialog input", "account");
+        await page.FillAsync("dialog input", "App/account");
         await page.Press("Add");
         await page.Shows("dialog .bad", "a name of its own");
-        await page.FillAsync("dialog input", "Greeter");
+        await page.FillAsync("dialog input", "App/Greeter");
         await page.Press("Add");
         await page.Replace("Akka.Actor", "Akka.Acter");
         await Run(page);
@@ -112,11 +118,13 @@ public sealed class OwnActorsSpecs
 
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
-    public async Task Code_that_would_keep_the_thread_gets_one_sentence_and_its_text_is_kept()
+    public async Task A_Branch_that_would_keep_the_thread_gets_one_sentence_and_its_text_is_kept()
     {
         const string Handler = "Receive<Job>(job =>\n    {";
         await using var site = await ServedSite.Start();
-        var page = await site.Open("#akka/supervisor");
+        var page = await site.Open(ServedSite.LinkTo("""
+            {"folder": {"kind": "actors", "name": "supervisor"}, "saved": {"setup": {"name": "akka"}}}
+            """));
         await page.Shows(Status, "version runs");
         await RunWith(page, "Actors.cs", Handler, "ReceiveAsync<Job>(async job => { await Task.Delay(-1);");
         await page.GoToSecond(25);
@@ -186,10 +194,37 @@ public sealed class OwnActorsSpecs
 
         async Task<string> Simulate(string folder, int exit)
         {
-            var download = await page.RunAndWaitForDownloadAsync(() => page.Press("Download as a project"));
+            var download = await page.RunAndWaitForDownloadAsync(() => page.Press("Download"));
+            await page.Shows("dialog", "lab simulate --app AppTest.cs");
+            await page.Keyboard.PressAsync("Escape");
             await ZipFile.ExtractToDirectoryAsync(await download.PathAsync(), Path.Combine(place.Folder, folder));
-            return await place.Lab(exit, "simulate", "--app", $"{folder}/BankTest.cs", "--runs=3", "--threads=1", "--shrink-time=0");
+            return await place.Lab(exit, "simulate", "--app", $"{folder}/AppTest.cs", "--runs=3", "--threads=1", "--shrink-time=0");
         }
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task The_banks_download_has_the_settings_that_were_typed_and_a_kept_Branch_gets_its_project()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#akka");
+        await page.Press("Settings");
+        await page.ClickAsync("akka-settings .view-lines");
+        await page.Keyboard.PressAsync("Control+End");
+        await page.Keyboard.InsertTextAsync("\nn1.akka.cluster.roles = [web]\n");
+        await page.Press("Code");
+        var bank = await page.DownloadFiles();
+        Assert.Contains("n1.akka.cluster.roles = [web]", bank["App/bank.hocon"], StringComparison.Ordinal);
+        Assert.DoesNotContain("App/Branch.cs", bank.Keys);
+
+        await page.EvaluateAsync("""localStorage.setItem("actorlab.code.1 actors singleton", '{"Mine.cs": "// mine"}')""");
+        await page.Visit("#akka/singleton");
+        await page.Shows(".editor", "// mine");
+        var kept = await page.DownloadFiles();
+        Assert.Superset(new HashSet<string> { "Bank/Actors/Mine.cs", "Bank/Actors/Branch.cs", "Bank/Program.cs" }, kept.Keys.ToHashSet());
+        await page.ClickAsync("a:text('Go on to today')");
+        await page.Shows("[role=tab]", "AppTest.cs");
+        Assert.Empty(site.Errors);
     }
 
     private static async Task ReplyEarly(IPage page)

@@ -16,8 +16,6 @@ import { Stopped } from "./engine.js";
  * @property {() => {hocon?: string, values?: Record<string, number>}} settings As they are under Settings.
  */
 
-const SECONDS_TO_SEARCH = 120;
-
 export class AkkaCode extends CodePanel {
   #runs = 0;
   #name = "";
@@ -60,11 +58,6 @@ export class AkkaCode extends CodePanel {
   introduce() {
     this.sources.open(Object.keys(this.work?.files ?? {})[0] ?? "");
     put(this.status, "Edit the code. Run repeats the same faults with your changes.");
-  }
-
-  /** @type {(files: Record<string, string>) => Promise<import("./akka-share.js").SecretLine[]>} */
-  async findSecrets(files) {
-    return (await this.compiler.ask({ do: "secrets", files }, { seconds: SECONDS_TO_SEARCH })).lines;
   }
 
   /** @param {Player["replay"]} [replay] */

@@ -6,7 +6,7 @@ import { linkField } from "./share.js";
 import { withoutRemoved } from "./work.js";
 
 /** @typedef {import("./work.js").Edits} Edits */
-/** @typedef {{file: string, line: number, masked: string}} SecretLine Its line counts from 1. */
+/** @typedef {import("./types.js").SecretLine} SecretLine */
 
 const MAX_SECRETS_LISTED = 100;
 

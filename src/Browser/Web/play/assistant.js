@@ -3,14 +3,13 @@
 // and those go before the checks. When typing pauses, the checks look for errors, then for warnings, and then compile ahead for Run.
 import { messageOf } from "../base/words.js";
 import { Engine } from "./engine.js";
-import { arePaths, isSource, PATH_RULE } from "./work.js";
+import { arePaths, isSource, MAX_LETTERS, PATH_RULE } from "./work.js";
 
 /** @typedef {import("./work.js").Work} Work */
 /** @typedef {import("./types.js").Mistake} Mistake */
 /** @typedef {{kind: string, files: Record<string, string>, originals: Record<string, string>}} Text One version of a work. */
 
 const SECONDS_TO_ANSWER = 240;
-const MAX_LETTERS = 500_000;
 const MILLIS_BEFORE_CHECK = 350;
 /** Compiling keeps the worker from completing for the longest, so it waits for a longer pause. */
 const MILLIS_BEFORE_COMPILE = 900;
@@ -27,13 +26,13 @@ const isError = mistake => !mistake.isWarning;
 const isOfAnalyzers = mistake => Boolean(mistake.id?.startsWith("AK"));
 
 /** @type {(work: Work, files?: Record<string, string>) => Text} */
-function textOf({ folder: { kind }, edits, originals, files: edited }, files = edited) {
+function textOf({ folder: { kind }, edits, originals, unlisted, files: edited }, files = edited) {
   if (Object.values(edits).join("").length > MAX_LETTERS) throw new Error("The page compiles at most 500,000 letters of your own.");
   if (!arePaths(Object.keys(files))) throw new Error(PATH_RULE);
   const changed = kind === "classic" ? Object.keys(edits).filter(path => isSource(path) && Object.hasOwn(files, path)) : [];
   return {
     kind,
-    files: Object.fromEntries(Object.entries(files).filter(([path]) => kind === "program" || isSource(path))),
+    files: Object.fromEntries(Object.entries({ ...unlisted, ...files }).filter(([path]) => kind === "program" || isSource(path))),
     originals: Object.fromEntries(changed.map(path => [path, originals[path] ?? ""])),
   };
 }
@@ -115,6 +114,11 @@ export class Assistant {
     const text = textOf(work);
     await this.warmUp();
     return await this.#sendWhenIdle({ ...text, ...question }, () => work === this.#work && isWanted());
+  }
+
+  /** @type {(files: Record<string, string>) => Promise<import("./types.js").SecretLine[]>} */
+  async findSecrets(files) {
+    return (await this.#send({ do: "secrets", files })).lines;
   }
 
   #dropChecks() {

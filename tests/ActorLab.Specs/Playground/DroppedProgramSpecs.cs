@@ -1,0 +1,134 @@
+using System.IO.Compression;
+using System.Text;
+using ActorLab.Specs.Live;
+using Microsoft.Playwright;
+
+namespace ActorLab.Specs.Playground;
+
+/// <summary>Programs that a reader pastes into the published playground, or drops on it.</summary>
+public sealed class DroppedProgramSpecs
+{
+    private const string Output = "program-console li";
+    private const string Settings = """{ "ApiKey": "s3cr3tvalue" }""";
+
+    private const string Program = """
+        using var system = Akka.Actor.ActorSystem.Create("shop");
+        Console.WriteLine($"Grüße, {Names.First}: {File.ReadAllText("appsettings.json")}");
+        """;
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "CI")]
+    public async Task The_new_program_runs_and_so_does_one_that_is_pasted_over_it()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open();
+        await page.ClickAsync(".begin a[href='#new']");
+        await page.Shows(Output, "The total is 3.");
+        Assert.DoesNotContain("cluster", await page.InnerTextAsync("body"), StringComparison.OrdinalIgnoreCase);
+
+        await page.ClickAsync(".editor .view-lines");
+        await page.Keyboard.PressAsync("Control+a");
+        await page.Keyboard.InsertTextAsync("""class Pasted { static void Main() => Console.WriteLine("Mine runs."); }""");
+        await page.ClickAsync("akka-code .primary");
+        await page.Shows(Output, "Mine runs.");
+        await page.Shows(".ending:not(.bad)", "exit code 0");
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task A_zip_runs_without_its_clutter_and_its_secrets_reach_a_link_only_by_choice()
+    {
+        var zip = ZipOf(
+            (@"Shop\Program.cs", Encoding.Latin1.GetBytes(Program.ReplaceLineEndings("\r\n"))),
+            ("Shop/Names.cs", [0xff, 0xfe, .. Encoding.Unicode.GetBytes("""static class Names { public const string First = "Zoë"; }""")]),
+            ("Shop/appsettings.json", [0xef, 0xbb, 0xbf, .. Encoding.UTF8.GetBytes(Settings)]),
+            ("Shop/.env", [.. "A=1"u8]), ("Shop/obj/Junk.cs", [.. "junk"u8]), ("Shop/data.bin", [1, 0, 0, 0]),
+            ("__MACOSX/Shop/._Program.cs", [0, 5]));
+        await using var site = await ServedSite.Start();
+        var page = await site.Open();
+        await Drop(page, "shop.zip", zip);
+        await page.Shows(Output, "Grüße, Zoë");
+        await page.Shows("page-notice", "such files hold secrets: .env.");
+
+        var files = await page.DownloadFiles();
+        Assert.Equal(["Names.cs", "Program.cs", "appsettings.json"], files.Keys.Order(StringComparer.Ordinal));
+        Assert.Equal(Program, files["Program.cs"]);
+
+        var masked = await site.Open(await page.Link());
+        Assert.Equal("""{ "ApiKey": "***" }""", (await masked.DownloadFiles())["appsettings.json"]);
+        await page.Press("Share");
+        await page.Shows(".secrets", "s3cr3tvalue");
+        await page.UncheckAsync(".secrets input");
+        var whole = await site.Open(new Uri(await page.InputValueAsync(".link-field")).Fragment);
+        Assert.Equal(Settings, (await whole.DownloadFiles())["appsettings.json"]);
+
+        await Drop(page, "other.zip", ZipOf(("Shop/Program.cs", [.. """Console.WriteLine("Second.");"""u8])));
+        await page.Shows(Output, "Second.");
+        await page.Visit("#dropped/shop");
+        await page.ReloadAsync();
+        await page.Shows(".editor", "Grüße");
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task A_refused_drop_gets_one_sentence_and_changes_nothing()
+    {
+        var small = ZipOf(("Program.cs", Encoding.UTF8.GetBytes(Program)));
+        var encrypted = small.ToArray();
+        encrypted[DirectoryOf(encrypted) + 8] |= 1;
+        var bomb = ZipOf(("Program.cs", new byte[11 << 20]));
+        bomb.AsSpan(DirectoryOf(bomb) + 24, 4).Clear(); // It claims to be empty.
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#puzzles/akka");
+        await page.Shows(".puzzles");
+        foreach (var (bytes, sentence) in new[]
+        {
+            (small[..^30], "damaged"), (encrypted, "is encrypted"), (bomb, "unpacks to more than 10 MiB"),
+            (new byte[(20 << 20) + 1], "larger than 20 MiB"), (ZipOfEmptyFiles(5_001), "more than 5,000 files"),
+            (ZipOfEmptyFiles(201), "takes 200 files"), (ZipOf(("README.md", [.. "Hello"u8])), "no C#"),
+        })
+        {
+            await Drop(page, "bad.zip", bytes);
+            await page.Shows("page-notice", sentence);
+            Assert.EndsWith("#puzzles/akka", page.Url, StringComparison.Ordinal);
+        }
+
+        Assert.Empty(site.Errors);
+    }
+
+    private static int DirectoryOf(byte[] zip) => zip.AsSpan().LastIndexOf("PK\u0001\u0002"u8);
+
+    private static byte[] ZipOfEmptyFiles(int count) =>
+        ZipOf([.. Enumerable.Range(0, count).Select(number => ($"{number}.cs", Array.Empty<byte>()))]);
+
+    private static byte[] ZipOf(params (string Path, byte[] Content)[] files)
+    {
+        using var bytes = new MemoryStream();
+        using (var zip = new ZipArchive(bytes, ZipArchiveMode.Create))
+        {
+            foreach (var (path, content) in files)
+            {
+                using var entry = zip.CreateEntry(path).Open();
+                entry.Write(content);
+            }
+        }
+
+        return bytes.ToArray();
+    }
+
+    private static async Task Drop(IPage page, string name, byte[] content)
+    {
+        await page.Shows("main > :not([hidden])");
+        await page.EvaluateAsync(
+            """
+            ([name, base64]) => {
+              const dataTransfer = new DataTransfer();
+              dataTransfer.items.add(new File([Uint8Array.from(atob(base64), letter => letter.charCodeAt(0))], name));
+              document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+            }
+            """,
+            new[] { name, Convert.ToBase64String(content) });
+    }
+}
