@@ -1,4 +1,6 @@
-namespace ActorLab.Playground.Tests;
+using ActorLab.Playground;
+
+namespace ActorLab.Tests.Playground;
 
 public sealed class SecretLinesTests
 {

@@ -46,8 +46,7 @@ export class AkkaBackend extends EngineBackend {
   /** @param {boolean} isOwnCode Only a change between the bank and a reader's code needs another worker. */
   choosePacks(isOwnCode) {
     if (this.isForOwnCode === isOwnCode) return;
-    this.engine.stop();
-    this.engine = this.#spare ?? new Engine(isOwnCode ? PACKS_FOR_OWN_CODE : ["akka"], this.engine.recap);
+    this.replaceEngine(this.#spare ?? new Engine(isOwnCode ? PACKS_FOR_OWN_CODE : ["akka"], this.engine.recap));
     this.#spare = undefined;
   }
 

@@ -63,6 +63,12 @@ export class EngineBackend extends Backend {
     return false;
   }
 
+  /** @param {Engine} engine It must have the recap of the one before, which is stopped. */
+  replaceEngine(engine) {
+    this.engine.stop();
+    this.engine = engine;
+  }
+
   /** Nothing is open until the next call of open. */
   close() {
     this.pause();
