@@ -52,7 +52,7 @@ public sealed class OwnActorsSpecs
         await RunWith(
             page, "App/Account.cs", "private void Store", "private new void Persist<T>(T e, Action<T> then) => then(e); void Store");
         await page.Shows("akka-puzzle", "is broken");
-        await RunWith(page, "App/Teller.cs", "class Teller", "class Cashier");
+        await RunWith(page, "App/Teller.cs", "BalanceOf", "Read");
         await page.Shows("akka-puzzle", "Not solved: AppTest.cs did not compile");
         await page.EvaluateAsync("document.querySelector('akka-code').work.reset()");
         await RunWith(page, "AppTest.cs", "keys: 6", "keys: 1");
