@@ -122,7 +122,7 @@ export class AkkaPlayer extends HTMLElement {
     this.#showCluster(folder.name === BANK);
     this.backend.choosePacks(needsCompiler);
     this.#setPhase(hasForeignSettings || needsCompiler ? "editing" : "loading");
-    this.#settings.begin(run.setup, hasForeignSettings);
+    this.#settings.begin(run.setup, hasForeignSettings, folder.kind === "program" && folder.name !== BANK);
     this.#puzzle.pose(application);
     put(this.#question, question && make("details", { open: "" }, make("summary", {}, question.title), question.answer));
     this.#view.about.hidden = Boolean(question ?? this.#puzzle.posed);
