@@ -5,7 +5,7 @@ using ActorLab.Playground;
 
 namespace ActorLab.Tests.Playground;
 
-/// <summary>What the compiler tells the editor about a file. In the sources below, a <c>§</c> marks the place that is asked about.</summary>
+/// <summary>What the compiler tells the editor about a file. A <c>§</c> in a source marks the place that is asked about.</summary>
 [Trait("Tier", "CI")]
 public sealed class EditorTests
 {

@@ -3,7 +3,7 @@ using System.Xml.Linq;
 
 namespace ActorLab.Playground;
 
-/// <summary>The summaries in Akka.NET's XML documentation, one file for each assembly. The editor loads one when a hover needs it.</summary>
+/// <summary>The summaries in Akka.NET's XML documentation, one file for each assembly. The editor loads them on demand.</summary>
 internal static class Summaries
 {
     public static void Add(Inputs inputs, StaticSite site)

@@ -21,7 +21,7 @@ public sealed class EditorSpecs
         await using var site = await ServedSite.Start();
         var page = await site.Open(ServedSite.LinkTo(Program));
         await page.Shows(OpenTab, "Program.cs");
-        await page.FocusAsync(".editor textarea.inputarea");
+        await page.FocusAsync(PlaygroundSteps.SourceText);
         await page.Keyboard.PressAsync("Control+Space");
         await page.Shows(".suggest-widget", "No suggestions");
         Assert.DoesNotContain(site.Served, file => file.Path.Contains("/engine/", StringComparison.Ordinal));
@@ -57,6 +57,10 @@ public sealed class EditorSpecs
         await page.Keyboard.PressAsync("Control+End");
         await page.Keyboard.TypeAsync("class Extra : RaftSer");
         await page.Shows(".suggest-widget", "RaftServer");
+
+        await page.Keyboard.PressAsync("Shift+Home");
+        await page.Keyboard.TypeAsync("// typed over a selection");
+        await page.Shows(".editor .view-lines", "// typed over a selection");
         Assert.Empty(site.Errors);
     }
 

@@ -97,6 +97,9 @@ internal sealed class ServedSite : IAsyncDisposable
 /// <summary>What a reader does in the playground.</summary>
 internal static class PlaygroundSteps
 {
+    /// <summary>The element of the editor that takes the keys.</summary>
+    public const string SourceText = ".editor [aria-label^='Source text']";
+
     /// <summary>Follows a link without loading the page again.</summary>
     public static Task Visit(this IPage page, string fragment) => page.EvaluateAsync("hash => { location.hash = hash; }", fragment);
 
@@ -122,7 +125,7 @@ internal static class PlaygroundSteps
     public static async Task Replace(this IPage page, string text, string with)
     {
         await page.Shows(".editor .view-lines");
-        await page.FocusAsync(".editor textarea.inputarea"); // A click could hit the completions of the last replacement.
+        await page.FocusAsync(SourceText); // A click could hit the completions of the last replacement.
         await page.Keyboard.PressAsync("Control+Home");
         await page.Keyboard.PressAsync("Control+f");
         await page.FillAsync(".editor .find-part textarea", text);

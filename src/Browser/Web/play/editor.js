@@ -65,7 +65,7 @@ export async function createEditor(place, { onChange, onRun, ask }) {
   dark.addEventListener("change", () => monaco.editor.setTheme(themeNow()));
   const editor = monaco.editor.create(place, {
     model: null, theme: themeNow(), automaticLayout: true, minimap: { enabled: false }, fontSize: 12.5, wordWrap: "on", wrappingIndent: "indent",
-    scrollBeyondLastLine: false, lineNumbersMinChars: 3, folding: false, stickyScroll: { enabled: false }, editContext: false,
+    scrollBeyondLastLine: false, lineNumbersMinChars: 3, folding: false, stickyScroll: { enabled: false },
     fixedOverflowWidgets: true, wordBasedSuggestions: "off", acceptSuggestionOnEnter: "smart",
     ariaLabel: "Source text. Press Escape to leave it.",
   });

@@ -39,7 +39,7 @@ internal static class Hovers
         return Of(symbol is null ? [] : [symbol, .. overloads]);
     }
 
-    /// <summary>For a library's symbol it gives the assembly and the id, with which the page finds the summary in a file of the site.</summary>
+    /// <summary>For a library's symbol it gives the assembly and the id, with which the page looks up the summary.</summary>
     /// <param name="symbols">The one that is meant, and then its overloads.</param>
     public static JsonObject Of(List<ISymbol> symbols)
     {

@@ -10,7 +10,7 @@ internal sealed class OpenFile(SemanticModel model, bool hasNullable)
 {
     private const int WarningLevel = 4;
 
-    /// <summary>A changed algorithm hides the lab's own types, and Akka.NET was built for an older .NET. The reader can change neither.</summary>
+    /// <summary>These say that a changed algorithm hides the lab's own types, and that Akka.NET was built for an older .NET.</summary>
     private static readonly string[] Irrelevant = ["CS0436", "CS1701", "CS1702"];
 
     /// <summary>A model keeps what it has bound, so the questions about one version of a text share it.</summary>
