@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Playground;
 
 namespace ActorLab.BrowserCluster;
 

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Playground;
 
 namespace ActorLab.BrowserCluster;
 

@@ -1,0 +1,122 @@
+using System.Globalization;
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+using ActorLab.Specs.Live;
+using ActorLab.Specs.Pages;
+using Microsoft.Playwright;
+
+namespace ActorLab.Specs.Playground;
+
+/// <summary>
+/// Drops the folders of <c>Programs</c> on the published playground, and plays each one's <c>expected.txt</c>. In that file, a line with
+/// <c>&gt;</c> is a second to go to, or a command. Any other line is text that the page must have then, or with <c>!</c> must not have.
+/// </summary>
+public sealed class ProgramSpecs
+{
+    private const string Expected = "expected.txt";
+
+    private static readonly string Programs = Path.Combine(PageSpecs.Root, "tests", "ActorLab.Specs", "Playground", "Programs");
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "CI")]
+    public Task A_Main_that_blocks_and_a_host_with_Akkas_modules_run_as_they_are() => Play("blocking-main", "hosted-modules");
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public Task Each_program_does_what_it_would_do_as_a_process() =>
+        Play([.. new DirectoryInfo(Programs).GetDirectories().Select(folder => folder.Name).Order()]);
+
+    private static async Task Play(params string[] names)
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#akka");
+        await page.Press("Code");
+        var unmet = new List<string>();
+        foreach (var name in names)
+        {
+            await Open(page, name);
+            unmet.AddRange((await UnmetLines(page, name)).Select(line => $"{name}: {line}"));
+        }
+
+        Assert.True(unmet.Count == 0, string.Join('\n', unmet));
+        Assert.Empty(site.Errors);
+    }
+
+    /// <summary>The files end in <c>.txt</c> here, so that the specs' own build leaves them alone.</summary>
+    private static async Task Open(IPage page, string name)
+    {
+        var folder = Path.Combine(Programs, name);
+        using var bytes = new MemoryStream();
+        await using (var zip = new ZipArchive(bytes, ZipArchiveMode.Create))
+        {
+            var files = Directory.GetFiles(folder, "*.txt", SearchOption.AllDirectories);
+            foreach (var file in files.Where(file => Path.GetFileName(file) != Expected))
+            {
+                var path = Path.ChangeExtension(Path.GetRelativePath(Programs, file), null);
+                await zip.CreateEntryFromFileAsync(file, path.Replace('\\', '/'));
+            }
+        }
+
+        await page.Press("Open a program…");
+        await page.SetInputFilesAsync(
+            "dialog input[multiple]", new FilePayload { Name = $"{name}.zip", MimeType = "application/zip", Buffer = bytes.ToArray() });
+        await page.WaitForFunctionAsync(
+            """
+            name => location.hash === `#dropped/${name}`
+              && /runs\.|to its end|ended early|not compile|did not run/.test(document.querySelector("akka-code [role=status]").textContent)
+            """,
+            name);
+        await page.EvaluateAsync("""document.querySelector("akka-player").backend.pause()""");
+    }
+
+    private static async Task<List<string>> UnmetLines(IPage page, string name)
+    {
+        var frame = await page.AskEngine("""{"do": "open", "saved": {"setup": {"name": "akka"}}}""");
+        var reply = "";
+        var unmet = new List<string>();
+        foreach (var line in await File.ReadAllLinesAsync(Path.Combine(Programs, name, Expected)))
+        {
+            if (line is ['>', ' ', .. var step])
+            {
+                var request = int.TryParse(step, CultureInfo.InvariantCulture, out var second)
+                    ? new JsonObject { ["do"] = "go", ["time"] = second * 1_000_000L }
+                    : new JsonObject { ["do"] = "command", ["line"] = step };
+                try
+                {
+                    frame = await page.AskEngine(request.ToJsonString());
+                    reply = frame["reply"] is { } answer ? string.Join('\n', TextsIn(answer)) : reply;
+                }
+                catch (PlaywrightException refusal)
+                {
+                    reply = refusal.Message;
+                }
+            }
+            else if (line.StartsWith("! ", StringComparison.Ordinal) == $"{reply}\n{TextOf(frame)}".Contains(line.TrimStart('!', ' ')))
+            {
+                unmet.Add(line);
+            }
+        }
+
+        return unmet;
+    }
+
+    private static IEnumerable<string> TextsIn(JsonNode? node) => node switch
+    {
+        JsonObject fields => fields.SelectMany(field => TextsIn(field.Value)),
+        JsonArray items => items.SelectMany(TextsIn),
+        _ => [$"{node}"],
+    };
+
+    private static string TextOf(JsonNode frame)
+    {
+        var akka = frame["akka"]!;
+        var verdicts = frame["scenarios"]![0]!["verdicts"]!.AsArray();
+        string[] lines =
+        [
+            $"{frame["play"]!["ending"]}", .. TextsIn(akka["explanation"]), .. TextsIn(akka["program"]!["replaced"]),
+            .. akka["ownLog"]!.AsArray().Select(line => $"{line!["node"]}: {line["text"]}"),
+            .. verdicts.Select(verdict => $"{verdict!["name"]}: {verdict["standing"]}. {verdict["sentence"]}"),
+        ];
+        return string.Join('\n', lines);
+    }
+}
