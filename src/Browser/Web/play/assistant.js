@@ -139,7 +139,8 @@ export class Assistant {
   async #compileFirst() {
     await this.#send({ do: "use" });
     const work = this.#work;
-    if (!work || this.#compiled) return;
+    // A classic can have thousands of lines, and its first errors would wait for all of them.
+    if (!work || this.#compiled || work.folder.kind === "classic") return;
     const text = textOf(work, this.#editedAt > 0 && work.hasOriginals ? work.originals : work.files);
     await this.#compile(text).catch(() => {}); // A second attempt would fare no better.
   }
