@@ -1,4 +1,5 @@
 using ActorLab.Applications;
+using ActorLab.BrowserBank;
 using ActorLab.BrowserCluster;
 using ActorLab.Console;
 

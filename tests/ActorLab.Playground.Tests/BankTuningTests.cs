@@ -1,4 +1,6 @@
 using ActorLab.Applications;
+using ActorLab.BankCommands;
+using ActorLab.BrowserBank;
 using ActorLab.BrowserCluster;
 using ActorLab.Console;
 

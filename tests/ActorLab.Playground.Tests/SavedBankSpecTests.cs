@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
 using ActorLab.Applications;
+using ActorLab.BankCommands;
+using ActorLab.BrowserBank;
 using ActorLab.BrowserCluster;
 using ActorLab.Core;
 using ActorLab.Lab;

@@ -62,7 +62,7 @@ internal static class LearnCommand
     private static async Task<int> Learn(LessonPlan plan, bool plays)
     {
         using var signals = new StopSignals();
-        var fitting = AlgorithmIndex.Course.RunsBank(plan)
+        var fitting = AlgorithmIndex.Course.RunsBuiltInApp(plan)
             ? await BankLessonSetUp.OptionsFor(plan, signals.Token).ConfigureAwait(false)
             : LessonSetUp.OptionsFor(plan);
         await using var lab = await TemporaryLab.Assemble(AlgorithmIndex.Catalogue, fitting, _ => { }).ConfigureAwait(false);

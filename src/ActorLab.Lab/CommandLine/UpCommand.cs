@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorLab.Applications;
+using ActorLab.BankCommands;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;

@@ -1,4 +1,5 @@
 using ActorLab.Applications;
+using ActorLab.BankCommands;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Inspection;

@@ -23,7 +23,7 @@ internal sealed class LessonSetUp(
     /// <summary>This lab lacks the bank's commands, and <see cref="WhyNot"/> has the better sentence for that.</summary>
     public void RequireKnown(LessonPlan plan, PaletteSet palettes)
     {
-        if (!AlgorithmIndex.Course.RunsBank(plan))
+        if (!AlgorithmIndex.Course.RunsBuiltInApp(plan))
         {
             LessonNames.RequireKnown(plan, palettes);
         }
@@ -33,7 +33,7 @@ internal sealed class LessonSetUp(
     {
         var nodes = hasNodes ? shape.Nodes : 0;
         var why = !plan.NeedsNodes ? null
-            : AlgorithmIndex.Course.RunsBank(plan) ? "needs the bank of lab up --run akka, and this lab runs algorithms"
+            : AlgorithmIndex.Course.RunsBuiltInApp(plan) ? "needs the bank of lab up --run akka, and this lab runs algorithms"
             : nodes != plan.Nodes ? $"is written for {Counted.Of(plan.Nodes, "node")}, and this lab has {nodes}"
             : shape.Store == "memory" ? "needs nodes with disks, and this lab's store is memory"
             : IsSharded(plan) && !hasResolver ? "needs cluster sharding, and this lab started without it"

@@ -8,14 +8,14 @@ internal static class AkkaPack
     /// <summary>Settings name their types, and Akka creates its actors by reflection.</summary>
     public static readonly string[] Untrimmed =
     [
-        "ActorLab.BrowserCluster", "ActorLab.Bank", "Akka", "Akka.Remote", "Akka.Cluster", "Akka.Cluster.Tools", "Akka.Cluster.Sharding",
-        "Akka.Coordination", "Akka.DistributedData", "Akka.Persistence",
+        "ActorLab.BrowserCluster", "ActorLab.BrowserBank", "ActorLab.Bank", "Akka", "Akka.Remote", "Akka.Cluster", "Akka.Cluster.Tools",
+        "Akka.Cluster.Sharding", "Akka.Coordination", "Akka.DistributedData", "Akka.Persistence",
     ];
 
     /// <summary>All that it has beside .NET and the engine of the algorithms.</summary>
     public static readonly string[] Assemblies =
     [
-        .. Untrimmed, "ActorLab.Agent", "ActorLab.Inspection", "ActorLab.Cluster", "ActorLab.Seeded",
+        .. Untrimmed, "ActorLab.Agent", "ActorLab.Inspection", "ActorLab.BankCommands", "ActorLab.Cluster", "ActorLab.Seeded",
         "Akka.Discovery", "Google.Protobuf", "Newtonsoft.Json", "Microsoft.Extensions.ObjectPool", "BouncyCastle.Cryptography",
         "System.Configuration.ConfigurationManager", "ActorLab.Exhibits",
     ];

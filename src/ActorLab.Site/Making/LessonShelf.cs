@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using ActorLab.BrowserCluster;
+using ActorLab.BrowserBank;
 using ActorLab.Cluster;
 using ActorLab.Console;
 

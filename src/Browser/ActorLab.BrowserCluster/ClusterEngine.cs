@@ -14,15 +14,21 @@ internal sealed record RunReport(string TraceHash, RequestTotals Requests, AkkaE
 
 /// <summary>Answers the page's requests, in the protocol of the algorithms' <see cref="Engine"/>. It holds one run or lesson.</summary>
 /// <param name="report">Tells the page how far a long answer is.</param>
-/// <param name="loadProgram">Loads a compiled program; null in the small engine, which has only what the bank needs.</param>
-internal sealed class ClusterEngine(Action<string> report, Func<Compiled, IPageApplication>? loadProgram = null)
+/// <param name="loadActors">Loads an assembly of actors that has no <c>Main</c>. Given null, it returns the built-in application.</param>
+/// <param name="loadProgram">Loads a compiled program; null in the small engine, which runs none.</param>
+/// <param name="hostOf">Makes the host of a lesson.</param>
+internal sealed class ClusterEngine(
+    Action<string> report,
+    Func<byte[]?, IPageApplication> loadActors,
+    Func<Compiled, IPageApplication>? loadProgram,
+    Func<Lab.LessonPlan, BrowserLessonHost> hostOf)
 {
     private const int MaxMomentsAtOnce = 20;
 
     private ClusterRun? _run;
-    private IPageApplication _application = new BranchApplication();
+    private IPageApplication _application = loadActors(null);
 
-    private LessonDesk Lessons => field ??= new((plan, _) => new ClusterLessonHost(plan, report));
+    private LessonDesk Lessons => field ??= new((plan, _) => hostOf(plan));
 
     private ClusterRun Run => _run ?? throw new BadInput("No run is open.");
 
@@ -39,14 +45,14 @@ internal sealed class ClusterEngine(Action<string> report, Func<Compiled, IPageA
         var move => Move(move, request),
     };
 
-    /// <summary>Says whose actors the next runs have: a reader's, or else the bank's.</summary>
+    /// <summary>Says whose actors the next runs have: a reader's, or else the built-in ones.</summary>
     private object? Use(JsonNode request)
     {
         var code = request.TextOrNull("assembly") is { } text ? Compiled.Parse(text) : null;
         _run = null;
         _application = code is not null && Holders.KindOf(request.Text("kind")) == CodeKind.Program
             ? loadProgram!(code)
-            : new BranchApplication(code?.Assemblies[0]);
+            : loadActors(code?.Assemblies[0]);
         return null;
     }
 

@@ -10,5 +10,7 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("lab")]
 [assembly: InternalsVisibleTo("pbm")]
 [assembly: InternalsVisibleTo("ActorLab.Playground")]
+[assembly: InternalsVisibleTo("ActorLab.BankCommands")]
+[assembly: InternalsVisibleTo("ActorLab.BrowserBank")]
 [assembly: InternalsVisibleTo("ActorLab.BrowserCluster")]
 [assembly: InternalsVisibleTo("ActorLab.BrowserPrograms")]

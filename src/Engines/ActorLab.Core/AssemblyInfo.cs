@@ -14,6 +14,8 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("ActorLab.Testing")]
 [assembly: InternalsVisibleTo("lab")]
 [assembly: InternalsVisibleTo("ActorLab.Playground")]
+[assembly: InternalsVisibleTo("ActorLab.BankCommands")]
+[assembly: InternalsVisibleTo("ActorLab.BrowserBank")]
 [assembly: InternalsVisibleTo("ActorLab.BrowserCluster")]
 [assembly: InternalsVisibleTo("ActorLab.BrowserPrograms")]
 [assembly: InternalsVisibleTo("ActorLab.Site")]

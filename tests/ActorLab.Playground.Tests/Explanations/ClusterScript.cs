@@ -1,4 +1,5 @@
 using ActorLab.Bank;
+using ActorLab.BrowserBank;
 using ActorLab.BrowserCluster;
 using ActorLab.Console;
 using ActorLab.Core;

@@ -22,12 +22,13 @@ public sealed partial class ReleasedSurfaceTests
         string[] withoutApi = // no program can refer to these
         [
             "ActorLab.PetabridgeCmd", "ActorLab.Playground", "ActorLab.Site", "ActorLab.BrowserCluster", "ActorLab.Bank",
-            "ActorLab.BankNode",
+            "ActorLab.BankNode", "ActorLab.BrowserBank", "ActorLab.BrowserPrograms",
         ];
         var projects = Repository.Projects.Values
             .Where(project => !withoutApi.Contains(Path.GetFileName(project)))
             .Where(project => Path.GetFileName(project) != "ActorLab.Testing.Xunit3"); // it has the source of ActorLab.Testing
-        string[] allInternal = ["ActorLab.Applications", "ActorLab.Inspection", "ActorLab.Programs", "ActorLab.Seeded"];
+        string[] allInternal =
+            ["ActorLab.Applications", "ActorLab.BankCommands", "ActorLab.Inspection", "ActorLab.Programs", "ActorLab.Seeded"];
         Assert.All(projects, project =>
         {
             var hasShipped = File.ReadLines(Path.Combine(project, "PublicAPI.Shipped.txt")).Count() > 1;

@@ -2,7 +2,10 @@ using ActorLab.Console;
 
 namespace ActorLab.Applications;
 
-/// <summary>The bank: a built program with a description, which lies beside the lab and runs like any user's.</summary>
+/// <summary>
+/// A built program with a description, which lies beside the lab and runs like any user's. Stored requests call it <see cref="Name"/>,
+/// so this project must know where it is.
+/// </summary>
 internal static class BuiltInApp
 {
     public const string Name = "akka";

@@ -30,7 +30,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
     public bool MayHaveOldData { get; private set; }
 
     /// <summary>It wins over the other settings, from each node's next start on.</summary>
-    public BankTuning Tuning { get; set; } = BankTuning.None;
+    public ClusterTuning Tuning { get; set; } = ClusterTuning.None;
 
     public ProcessOutput Output { get; private set; } = null!;
 
@@ -68,7 +68,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
         return program with { Path = _replaced.GetValueOrDefault(node, program.Path) };
     }
 
-    /// <summary>The bank has a folder of its own. Lessons erase its journal, and a user's program may have data here too.</summary>
+    /// <summary>The built-in application has its own folder. Lessons erase its journal, and a user's may have data here too.</summary>
     public string DataPath => Path.Combine(_folder.Root, LabFiles.Application, Application.IsBuiltIn ? "built-in" : "");
 
     public ProcessStartInfo Prepare(NodeConfig config, FaultPlan plan)

@@ -13,7 +13,7 @@ internal static class AkkaKeys
     private static readonly (string Section, List<string> Keys)[] OpenSections =
         [("akka.cluster.role.", ["min-nr-of-members"]), (Phases, ["timeout", "recover", "depends-on"])];
 
-    /// <summary>Those of all modules that the bank uses. Only edited settings need them.</summary>
+    /// <summary>Those of Akka.Cluster and the modules that build on it. Only edited settings need them.</summary>
     public static Config Defaults => field ??= new Agent.FlatConfig(Akka.Cluster.Sharding.ClusterSharding.DefaultConfig())
         .WithFallback(Akka.Cluster.Tools.Singleton.ClusterSingleton.DefaultConfig())
         .WithFallback(Akka.Cluster.Tools.PublishSubscribe.DistributedPubSub.DefaultConfig())

@@ -14,11 +14,11 @@ namespace ActorLab.Applications;
 internal static class SettingValues
 {
     /// <param name="settings">Of one node.</param>
-    /// <param name="hasLease">Whether the host has a lease for <c>lease-majority</c>.</param>
+    /// <param name="leaseless">What to call an application that has no lease for <c>lease-majority</c>; null if it has one.</param>
     /// <exception cref="Console.BadInput">Akka refuses one of them.</exception>
-    public static void Require(List<HoconSetting> settings, bool hasLease = false)
+    public static void Require(List<HoconSetting> settings, string? leaseless = null)
     {
-        if (RefusalOf(settings, hasLease) is not { } refusal)
+        if (RefusalOf(settings, leaseless) is not { } refusal)
         {
             return;
         }
@@ -29,7 +29,7 @@ internal static class SettingValues
         while (refused - accepted > 1)
         {
             var middle = (accepted + refused) / 2;
-            if (RefusalOf(settings[..middle], hasLease) == refusal)
+            if (RefusalOf(settings[..middle], leaseless) == refusal)
             {
                 refused = middle;
             }
@@ -44,11 +44,11 @@ internal static class SettingValues
         throw HoconText.Mistake(wrong.Line, $"{shown} cannot be used ({SafeText.Shorten(refusal, 250).TrimEnd('.')})");
     }
 
-    private static string? RefusalOf(List<HoconSetting> settings, bool hasLease)
+    private static string? RefusalOf(List<HoconSetting> settings, string? leaseless)
     {
         try
         {
-            Read(new Agent.FlatConfig(HoconSetting.ToConfig(settings).WithFallback(AkkaKeys.Defaults)), hasLease);
+            Read(new Agent.FlatConfig(HoconSetting.ToConfig(settings).WithFallback(AkkaKeys.Defaults)), leaseless);
             return null;
         }
         catch (Exception error) when (error is not OutOfMemoryException)
@@ -57,7 +57,7 @@ internal static class SettingValues
         }
     }
 
-    private static void Read(Config config, bool hasLease)
+    private static void Read(Config config, string? leaseless)
     {
         var section = config.GetConfig("akka.cluster");
         var cluster = new ClusterSettings(config, systemName: "any");
@@ -75,11 +75,11 @@ internal static class SettingValues
         _ = DistributedPubSubSettings.Create(section.GetConfig("pub-sub"));
         if (cluster.DowningProviderType == typeof(SplitBrainResolverProvider))
         {
-            ReadResolver(config, hasLease);
+            ReadResolver(config, leaseless);
         }
     }
 
-    private static void ReadResolver(Config config, bool hasLease)
+    private static void ReadResolver(Config config, string? leaseless)
     {
         var resolver = new SplitBrainResolverSettings(config);
         switch (resolver.DowningStrategy)
@@ -93,8 +93,8 @@ internal static class SettingValues
             case SplitBrainResolverSettings.KeepOldestName:
                 _ = resolver.KeepOldestSettings;
                 break;
-            case SplitBrainResolverSettings.LeaseMajorityName when !hasLease:
-                throw new ConfigurationException("it needs a lease outside the cluster, which the bank does not have");
+            case SplitBrainResolverSettings.LeaseMajorityName when leaseless is not null:
+                throw new ConfigurationException($"it needs a lease outside the cluster, which {leaseless} does not have");
             case SplitBrainResolverSettings.LeaseMajorityName
                 when string.IsNullOrEmpty(config.GetString("akka.cluster.split-brain-resolver.lease-majority.lease-implementation")):
                 throw new ConfigurationException("it needs lease-majority.lease-implementation, the name of a section");

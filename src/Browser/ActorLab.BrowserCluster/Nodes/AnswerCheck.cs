@@ -6,7 +6,7 @@ namespace ActorLab.BrowserCluster;
 /// <summary>The property that a puzzle adds. Without it, an actor that never replies would pass, because it acknowledges nothing.</summary>
 internal sealed class AnswerCheck(int fromSecond)
 {
-    public const string Name = BankProperties.Answers;
+    public const string Name = LiveVerdict.AnswersName;
 
     private readonly string _claim = $"Every request that begins after {fromSecond} s is answered.";
     private LiveVerdict? _broken;

@@ -9,7 +9,6 @@ namespace ActorLab.BrowserCluster;
 internal sealed record ClusterSetup(long Seed, int Nodes, int Accounts, int Rate, string? Hocon)
 {
     public const string Name = "akka";
-    public const string Replicator = "crdt";
 
     public static readonly SettingFrame[] Parameters =
     [
@@ -18,13 +17,11 @@ internal sealed record ClusterSetup(long Seed, int Nodes, int Accounts, int Rate
         new("rate", "requests a second", 4, 0, 100, IsSwitch: false),
     ];
 
-    /// <summary>What a lesson runs: the bank, or only Akka's replicator. Null outside lessons, where nobody reads the values.</summary>
+    /// <summary>The first word of a lesson's <c>run:</c>. Null outside lessons, where nobody reads the values.</summary>
     public string? Lesson { get; init; }
 
     /// <summary>In a puzzle, the second from which every request must be answered.</summary>
     public int? AnswersFrom { get; init; }
-
-    public bool HasBank => Lesson != Replicator;
 
     /// <exception cref="BadInput">A number is out of range.</exception>
     public static ClusterSetup Read(JsonNode json)

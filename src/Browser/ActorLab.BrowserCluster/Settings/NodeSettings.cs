@@ -41,7 +41,7 @@ internal sealed class NodeSettings
         foreach (var node in Used.Where(setting => HoconOutline.IsIn(setting.Path, "akka")).Select(setting => setting.Node).Distinct())
         {
             var checkable = UsedBy(node).Where(setting => CanBeChecked(setting, rules)).Select(rules.WithTypeNames);
-            SettingValues.Require([.. checkable], hasLease: true);
+            SettingValues.Require([.. checkable]);
         }
     }
 

@@ -10,12 +10,12 @@ internal sealed class Course(AlgorithmSet algorithms)
     public IReadOnlyList<LessonPlan> All => field ??=
         [.. Lessons.Select(TryRead).OfType<LessonPlan>().OrderBy(plan => plan.Number ?? int.MaxValue)];
 
-    public IEnumerable<Lesson> Lessons => algorithms.Lessons.UnionBy(HasBank ? AkkaCourse.Lessons : [], lesson => lesson.Name);
+    public IEnumerable<Lesson> Lessons => algorithms.Lessons.UnionBy(HasAkka ? AkkaCourse.Lessons : [], lesson => lesson.Name);
 
-    /// <summary>A user's algorithm keeps its name, even if the bank has it too.</summary>
-    private bool HasBank => algorithms.All.All(algorithm => algorithm.Name != AkkaCourse.Name);
+    /// <summary>A user's algorithm keeps its name, even if the built-in application has it too.</summary>
+    private bool HasAkka => algorithms.All.All(algorithm => algorithm.Name != AkkaCourse.Name);
 
-    public bool RunsBank(LessonPlan plan) => plan.Run is [AkkaCourse.Name, ..] && HasBank;
+    public bool RunsBuiltInApp(LessonPlan plan) => plan.Run is [AkkaCourse.Name, ..] && HasAkka;
 
     /// <summary>A lesson by its name, or the first one of an algorithm by any of that algorithm's names.</summary>
     /// <exception cref="BadInput">There is none, or its text has a mistake.</exception>
@@ -29,7 +29,8 @@ internal sealed class Course(AlgorithmSet algorithms)
     public LessonPlan? Of(string scenario) => All.FirstOrDefault(plan => ScenarioOf(plan) == scenario);
 
     /// <summary>The name that nodes have for the scenario that a lesson begins with; null if it begins with none.</summary>
-    public string? ScenarioOf(LessonPlan plan) => plan.Run is [var name, ..] && !RunsBank(plan) ? algorithms.ScenarioName(name) : null;
+    public string? ScenarioOf(LessonPlan plan) =>
+        plan.Run is [var name, ..] && !RunsBuiltInApp(plan) ? algorithms.ScenarioName(name) : null;
 
     /// <summary>Null for the last lesson, and for one that is not part of the course.</summary>
     public LessonPlan? After(LessonPlan plan) =>

@@ -1,4 +1,3 @@
-using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
@@ -14,20 +13,8 @@ internal abstract record PlayedStep(long At)
         ("clocks", "skew" or "drift" or "bound") => new LeftOut(at, $"clocks {command}: all nodes have one clock"),
         (_, "crash-after") => new LeftOut(at, $"{palette} {command}: the node crashes between two steps instead"),
         ("actor", "crash") or ("cluster", "down" or "down-unreachable" or "join") or ("node", "add")
-            or ("bank", "configure") or ("scenario", "stop") => new LeftOut(at, $"{palette} {command}"),
+            or ("scenario", "stop") => new LeftOut(at, $"{palette} {command}"),
         _ => null,
-    };
-
-    /// <summary>The same for a run of the bank, whose requests are commands too.</summary>
-    public static PlayedStep? OfBankCommand(long at, string palette, string command, CommandContext c) => (palette, command) switch
-    {
-        ("bank", "deposit") => new Request(at, c.NodeOrNull("node"), command, c.Text("account"), c.Integer("amount")),
-        ("bank", "balance") => new Request(at, c.NodeOrNull("node"), command, c.Text("account")),
-        ("bank", "ticket" or "visit" or "visits" or "display") => new Request(at, c.NodeOrNull("node"), command),
-        ("cluster", "leave") => new Leaving(at),
-        ("bank", "stall") => new LeftOut(at, "bank stall, which lasts for a time"),
-        ("bank", "restart") when c.Flag("fresh") => new LeftOut(at, "the erasing of the journal by bank restart --fresh"),
-        _ => OfCommand(at, palette, command),
     };
 
     internal sealed record Fault(long At, FaultAction Action) : PlayedStep(At);
@@ -44,9 +31,6 @@ internal abstract record PlayedStep(long At)
 
     /// <summary>The properties for which the run had evidence when its first fault came.</summary>
     internal sealed record Reached(long At, Seq<string> Properties) : PlayedStep(At);
-
-    /// <summary>A request to the bank. Without a node, it went to the first that was running.</summary>
-    internal sealed record Request(long At, string? Node, string Name, string Account = "", long Amount = 1) : PlayedStep(At);
 
     /// <summary>A step that no spec can take.</summary>
     internal sealed record LeftOut(long At, string What) : PlayedStep(At);

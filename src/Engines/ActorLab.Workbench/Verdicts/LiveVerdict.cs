@@ -13,6 +13,9 @@ internal sealed record LiveVerdict(string Name, string Claim, RunVerdict Verdict
     /// <summary>The property that requests are answered again after the faults, in a test and in a running lab.</summary>
     public const string RecoveryName = "Recovery";
 
+    /// <summary>The property that a puzzle adds: from some time on, every request is answered.</summary>
+    public const string AnswersName = "Requests Are Answered";
+
     private const long MaxLagMicros = 3_000_000;
 
     /// <summary>The verdict in the words that the live page's feed was released with.</summary>

@@ -1,0 +1,12 @@
+namespace ActorLab.BrowserBank;
+
+/// <summary>The nodes of a lesson run the bank, or only Akka's replicator.</summary>
+internal static class BankSetup
+{
+    public const string Replicator = "crdt";
+
+    extension(ClusterSetup setup)
+    {
+        public bool HasBank => setup.Lesson != Replicator;
+    }
+}

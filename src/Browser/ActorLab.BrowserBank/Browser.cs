@@ -1,0 +1,26 @@
+using System.Runtime.InteropServices.JavaScript;
+using System.Runtime.Versioning;
+using ActorLab.Playground;
+
+namespace ActorLab.BrowserBank;
+
+/// <summary>The engine as the web worker sees it.</summary>
+[SupportedOSPlatform("browser")]
+internal static partial class Browser
+{
+    private static readonly ClusterEngine Engine = Start();
+
+    [JSExport]
+    public static string Ask(string request) => Requests.Answer(request, Engine.Answer);
+
+    private static ClusterEngine Start()
+    {
+        Interpreter.KeepReflectionNative();
+        _ = new EventLoop(0);
+        LoopHooks.Install([typeof(LoopHooks)]);
+        return BankEngine.Create(Report);
+    }
+
+    [JSImport("report", "worker")]
+    private static partial void Report(string progress);
+}

@@ -1,0 +1,94 @@
+using ActorLab.Applications;
+using ActorLab.BankCommands;
+using ActorLab.Console;
+using ActorLab.Core;
+using ActorLab.Lab;
+using ActorLab.Playground;
+
+namespace ActorLab.BrowserBank;
+
+/// <summary>Runs a lesson on Akka.Cluster in the page. Time passes only while a command waits.</summary>
+internal sealed class ClusterLessonHost : BrowserLessonHost
+{
+    private const long FormsWithinMicros = 60_000_000;
+
+    private readonly ClusterRun _run;
+    private readonly ClusterCamera _camera;
+
+    /// <summary>Microseconds that have yet to pass. It is negative after a moment that was longer than the wait.</summary>
+    private long _owed;
+
+    public ClusterLessonHost(LessonPlan plan, Action<string> report)
+        : base(report)
+    {
+        var setup = new ClusterSetup(Seed: 1, plan.Nodes, Accounts: 30, Rate: 0, Hocon: null) { Lesson = plan.Run[0] };
+        _run = new ClusterRun(setup, new BranchApplication(), report);
+        _camera = new ClusterCamera(Reel, _run, plan.Stage);
+        if (_run.Setup.HasBank)
+        {
+            _run.Obey(BankLesson.ConfigureLine(plan));
+        }
+
+        while (_run.Now.Akka.Explanation[0].Topic != AkkaTopic.Calm && _run.Now.Time < FormsWithinMicros)
+        {
+            _run.Take(ClusterRun.TimePasses);
+        }
+
+        _run.GoToTime(_run.Now.Time + (long)BankLesson.SpreadTime.TotalMicroseconds);
+    }
+
+    public override PaletteSet Palettes => _run.Commands.Palettes;
+
+    public override Reel Reel { get; } = new();
+
+    /// <summary>Whether a lesson needs this engine, which has Akka and lacks the checker.</summary>
+    public static bool Takes(LessonPlan plan) => plan.Run is [ClusterSetup.Name or BankSetup.Replicator, ..]
+        && !plan.Commands.Any(command => command.IsForModel || command.IsForLab);
+
+    public override bool Introduce(LessonStep step)
+    {
+        _camera.Introduce(step);
+        return true;
+    }
+
+    protected override void Execute(string line, Action<Output> write)
+    {
+        var reply = _run.Obey(line);
+        var hasActed = reply == _run.Now.Reply;
+        var isRequest = reply.IsWaiting;
+        if (hasActed)
+        {
+            _camera.Shoot($"Command: {line}");
+        }
+
+        while (reply.IsWaiting)
+        {
+            Advance();
+        }
+
+        if (isRequest && (reply.Failure?.Message ?? reply.Outputs.OfType<Output.Line>().FirstOrDefault()?.Text) is { } answer)
+        {
+            _camera.Shoot($"{line} → {answer}");
+        }
+
+        reply.Outputs.ForEach(write);
+        if (reply.Failure is { } failure)
+        {
+            throw failure;
+        }
+    }
+
+    protected override void Pass(TimeSpan time)
+    {
+        for (_owed += (long)time.TotalMicroseconds; _owed > 0; _owed -= ClusterMoment.Micros)
+        {
+            Advance();
+        }
+    }
+
+    private void Advance()
+    {
+        _run.Take(ClusterRun.TimePasses);
+        _camera.Offer();
+    }
+}
