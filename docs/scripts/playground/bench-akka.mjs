@@ -1,5 +1,4 @@
 // Measures Akka.Cluster in the playground, and its first visit by turns with Raft's. It reads a page's memory from /proc, as on Linux.
-// With "edits" after the address, it measures only how soon edited actors run.
 import { readFileSync } from "node:fs";
 import { address, launch, linkTo, report, shows, timed } from "./browser.mjs";
 
@@ -61,51 +60,6 @@ async function memory() {
   const { processInfo } = await (await browser.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
   return processInfo.filter(({ type, id }) => type === "renderer" && !readFileSync(`/proc/${id}/cmdline`, "utf8").includes("top-chrome"))
     .reduce((sum, { id }) => sum + readFileSync(`/proc/${id}/status`, "utf8").match(/RssAnon:\s*(\d+)/)[1] * 1024 / 1e6, 0);
-}
-
-/** @param {import("playwright-core").Page} page Runs on until the engine itself has a cluster that has answered requests. */
-async function untilServing(page) {
-  await page.evaluate(() => {
-    const { backend } = document.querySelector("akka-player");
-    backend.pause();
-    return backend.tryTo({ do: "go", time: 10e6 });
-  });
-  await shows(page, "akka-cluster .users p", "answered and 0 lost");
-}
-
-/** An unedited start from its address, and then four edits of a handler, each from the press of Run. */
-async function startAndEdit() {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
-  const start = await timed(async () => {
-    await page.goto(`${address}#akka`, { waitUntil: "commit" });
-    await shows(page, ".headline", "of 3");
-    await untilServing(page);
-  });
-  await page.click("button:text-is('Code')");
-  const edits = [];
-  while (edits.length < 4) {
-    await page.click("akka-code .view-line:has-text('Recover<Deposited>')");
-    await page.keyboard.press("End");
-    await page.keyboard.insertText(`\nCommand<int>(number => Sender.Tell(number + ${edits.length}));`);
-    await shows(page, "akka-code [role=status]", "Changed");
-    edits.push(await timed(async () => {
-      await page.click("akka-code button:text-is('Run')");
-      await shows(page, "akka-code [role=status]", "Your version runs");
-      await untilServing(page);
-    }));
-  }
-  await page.close();
-  return { start, edits };
-}
-
-const rounds = [await startAndEdit(), await startAndEdit(), await startAndEdit()];
-report("until the unedited bank has run 10 s", rounds.map(({ start }) => start));
-report("the same after the first edit", rounds.map(({ edits }) => edits[0]));
-report("after a later edit", rounds.flatMap(({ edits }) => edits.slice(1)));
-report("a later edit against the unedited start", rounds.flatMap(({ start, edits }) => edits.slice(1).map(edit => 100 * edit / start)), "%");
-if (process.argv[3] === "edits") {
-  await browser.close();
-  process.exit();
 }
 
 const visits = { raft: [], akka: [] };

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Playground;
 using Akka.Actor.Internal;
 using Akka.Dispatch;

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using ActorLab.Agent;
-using ActorLab.Applications;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Workbench;
