@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using ActorLab.Applications;
 using ActorLab.BankCommands;
 using ActorLab.BrowserBank;
-using ActorLab.BrowserCluster;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Tests.Architecture;
