@@ -1,6 +1,4 @@
 using System.IO.Compression;
-using System.Reflection.Metadata;
-using System.Reflection.PortableExecutable;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -147,34 +145,5 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
         file.Name, file.Bytes.Length, file.Tables.ToJson(table => new JsonArray(table.Start, table.Rows, table.Width, table.DeltaColumns)));
 
     private static byte[] ForBrowser(Inputs inputs, string name) =>
-        WithoutUnreadParts(WithRoles.Contains(name) ? LineMarks.Add(inputs.Read(name), inputs.Read) : inputs.Read(name));
-
-    /// <summary>A browser reads no symbols, signature or embedded lessons. Zeros in their place compress to almost nothing.</summary>
-    private static byte[] WithoutUnreadParts(byte[] assembly)
-    {
-        using var image = new PEReader(new MemoryStream(assembly));
-        var signature = image.PEHeaders.PEHeader!.CertificateTableDirectory;
-        var symbols = image.ReadDebugDirectory().Where(entry => entry.Type == DebugDirectoryEntryType.EmbeddedPortablePdb).ToList();
-        var stripped = (byte[])assembly.Clone();
-        Array.Clear(stripped, signature.RelativeVirtualAddress, signature.Size);
-        symbols.ForEach(entry => Array.Clear(stripped, entry.DataPointer, entry.DataSize));
-        ClearTexts(image, stripped);
-        return stripped;
-    }
-
-    /// <summary>The page loads lessons and scripts as files. An embedded resource is its length, followed by its bytes.</summary>
-    private static void ClearTexts(PEReader image, byte[] assembly)
-    {
-        var metadata = image.GetMetadataReader();
-        foreach (var resource in metadata.ManifestResources.Select(metadata.GetManifestResource))
-        {
-            var name = metadata.GetString(resource.Name);
-            if ((name.EndsWith(".lesson", StringComparison.Ordinal) || name.StartsWith("Web/", StringComparison.Ordinal))
-                && image.PEHeaders.TryGetDirectoryOffset(image.PEHeaders.CorHeader!.ResourcesDirectory, out var resources))
-            {
-                var start = resources + (int)resource.Offset;
-                Array.Clear(assembly, start + sizeof(int), BitConverter.ToInt32(assembly, start));
-            }
-        }
-    }
+        UnreadParts.Clear(WithRoles.Contains(name) ? LineMarks.Add(inputs.Read(name), inputs.Read) : inputs.Read(name));
 }

@@ -60,6 +60,10 @@ internal static class AkkaInternals
         new(AkkaUse.Simulation, "DotNetty.Transport", "Channels.DefaultChannelId", "seed", "Int32");
     public static readonly AkkaMember RemoteMessage = new(AkkaUse.Simulation, "Akka.Remote", "EndpointManager+Send", "Message", "Object");
 
+    // To read the settings of a journal's queries in a browser.
+    public static readonly AkkaMember QuerySystem =
+        new(AkkaUse.Browser, "Akka.Persistence.Query", "PersistenceQuery", "_system", "ExtendedActorSystem");
+
     // To see which additions a replicated set or map holds.
     public static readonly AkkaMember SetDots = new(AkkaUse.RoleNodes, Data, "ORSet`1", "ElementsMap", "ImmutableDictionary`2");
     public static readonly AkkaMember SetVersion = new(AkkaUse.RoleNodes, Data, "ORSet`1", "VersionVector", "VersionVector");

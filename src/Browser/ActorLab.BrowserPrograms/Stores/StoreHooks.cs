@@ -1,4 +1,4 @@
-using System.Reflection;
+using ActorLab.Agent;
 using ActorLab.Seeded;
 using Akka.Actor;
 using Akka.Configuration;
@@ -22,7 +22,7 @@ internal static class StoreHooks
     [Hook($"{Query}.PersistenceQuery", "CreatePlugin(String,Config)", Query, IsBefore = true)]
     public static void StartQuery(object extension, ref string path, ref Config? defaults)
     {
-        var all = SystemOf(extension).Settings.Config.WithFallback(defaults ?? Config.Empty);
+        var all = AkkaInternals.QuerySystem.Get<ActorSystem>(extension).Settings.Config.WithFallback(defaults ?? Config.Empty);
         if (!string.IsNullOrEmpty(path) && ProgramStores.OfQuery(path, all) is { } section)
         {
             path = $"actorlab.queries.{path}";
@@ -57,7 +57,4 @@ internal static class StoreHooks
 
     [Hook(Reader, "CurrentPersistenceIds()", Sql)]
     public static object CurrentPersistenceIds(object journal) => SharedQueries.Of(journal).PersistenceIds(isLive: false);
-
-    private static ActorSystem SystemOf(object extension) => extension.GetType().GetFields(BindingFlags.Instance | BindingFlags.NonPublic)
-        .Select(field => field.GetValue(extension)).OfType<ActorSystem>().First();
 }

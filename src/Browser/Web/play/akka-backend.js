@@ -8,6 +8,8 @@ import { loadJson } from "./site.js";
 
 /** To go on from an earlier moment, the cluster runs again from its start. The wait begins anew whenever it reports progress. */
 const SECONDS_OF_SILENCE = 60;
+/** By then the bank's cluster has answered its first requests. */
+const REHEARSAL_MICROS = 8e6;
 /** The pack "akka" is trimmed to what the bank uses. The last of these replaces files of the first. */
 const PACKS_FOR_OWN_CODE = ["whole", "signatures", "exhibits", "akka-modules", "akka-host"];
 
@@ -21,6 +23,8 @@ export class AkkaBackend extends EngineBackend {
   source;
   /** @type {Engine | undefined} The engine for a reader's code, while the bank's still shows its run. */
   #spare;
+  /** @type {WeakSet<Engine>} */
+  #rehearsed = new WeakSet();
 
   /** @param {import("../run/page.js").PageNotice} notice */
   constructor(notice) {
@@ -50,11 +54,23 @@ export class AkkaBackend extends EngineBackend {
     this.#spare = undefined;
   }
 
-  /** Starts the engine for a reader's code, and leaves the open run alone. If it cannot start, the request that needs it says so. */
-  warmUp() {
+  /**
+   * Starts the engine for a reader's code, and leaves the open run alone. If it cannot start, the request that needs it says so.
+   * @param {boolean} forCluster Whether the code will probably form a cluster.
+   */
+  warmUp(forCluster) {
     if (this.compiled) return;
     if (!this.isForOwnCode) this.#spare ??= new Engine(PACKS_FOR_OWN_CODE, this.engine.recap);
-    (this.#spare ?? this.engine).ask({ do: "use" }).catch(() => {});
+    const engine = this.#spare ?? this.engine;
+    engine.ask({ do: "use" }).then(() => forCluster && this.#rehearse(engine)).catch(() => {});
+  }
+
+  /** @param {Engine} engine Akka's code is more than twice as slow the first time, so it runs the bank until the reader's code comes. */
+  async #rehearse(engine) {
+    if (this.compiled || this.#rehearsed.has(engine)) return;
+    this.#rehearsed.add(engine);
+    let frame = await engine.ask({ do: "open", saved: { setup: { name: "akka" } } });
+    while (!this.compiled && frame.now < REHEARSAL_MICROS) frame = await engine.ask({ do: "next" });
   }
 
   /** @type {EngineBackend["useCode"]} */

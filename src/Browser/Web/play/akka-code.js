@@ -45,7 +45,7 @@ export class AkkaCode extends CodePanel {
   }
 
   warmUp() {
-    this.#backend.warmUp();
+    this.#backend.warmUp(Object.values(this.work?.files ?? {}).some(text => text.includes("Akka.Cluster")));
   }
 
   /** Run repeats all of the open run, so that must not grow while the reader types. */
@@ -74,7 +74,7 @@ export class AkkaCode extends CodePanel {
       const edits = { ...work.edits };
       const source = { name: work.folder.name, files: work.filesWith(), isEdited: work.isChanged };
       const isBuiltIn = source.name === BANK && !source.isEdited;
-      if (!isBuiltIn) backend.warmUp();
+      if (!isBuiltIn) this.warmUp();
       const compiled = isBuiltIn ? undefined : await this.compile(work);
       if (!isCurrent() || (!compiled && !isBuiltIn)) return false;
       put(this.status, "Starting…");

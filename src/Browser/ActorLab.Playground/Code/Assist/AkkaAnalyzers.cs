@@ -12,7 +12,7 @@ namespace ActorLab.Playground;
 /// </summary>
 internal sealed class AkkaAnalyzers
 {
-    public const string AssemblyName = "Akka.Analyzers";
+    public static string AssemblyName => "Akka.Analyzers";
 
     private static readonly AnalyzerOptions NoOptions = new([]);
 
