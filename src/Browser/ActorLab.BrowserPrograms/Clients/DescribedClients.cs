@@ -119,7 +119,7 @@ internal sealed class DescribedClients
             }
 
             await _scenario.SetUp(workload.Clients[0].Node, CancellationToken.None).ConfigureAwait(false);
-            await AppWorkload.WarmUp(workload.Application, Nodes, CancellationToken.None).ConfigureAwait(false);
+            await AppWorkload.WarmUp(WithOneKeyEach(workload.Application), Nodes, CancellationToken.None).ConfigureAwait(false);
             Workload = workload;
             _final = VerdictsOf(await Runner.Do(RunOf(workload), _ => { }, CancellationToken.None).ConfigureAwait(false));
             Phase = ClientsPhase.Finished;
@@ -162,6 +162,10 @@ internal sealed class DescribedClients
             Excuse = (result, judges, stopped) => GapExcuses.Apply(result, judges, _cluster.Judges.Overlaps, staysBroken: false, stopped),
         };
     }
+
+    /// <summary>That shows whether the application serves. Reading all keys would only make the reader wait.</summary>
+    private static Application WithOneKeyEach(Application application) =>
+        application with { Workloads = [.. application.Workloads.Select(workload => workload with { Keys = Math.Min(workload.Keys, 1) })] };
 
     private static ModelAnswer Step(ClusterApp description, ModelQuery query)
     {
