@@ -62,7 +62,8 @@ export class AkkaBackend extends EngineBackend {
     if (this.compiled) return;
     if (!this.isForOwnCode) this.#spare ??= new Engine(PACKS_FOR_OWN_CODE, this.engine.recap);
     const engine = this.#spare ?? this.engine;
-    engine.ask({ do: "use" }).then(() => forCluster && this.#rehearse(engine)).catch(() => {});
+    const started = engine.ask({ do: "use" });
+    (forCluster ? started.then(() => this.#rehearse(engine)) : started).catch(() => {});
   }
 
   /** @param {Engine} engine Akka's code is more than twice as slow the first time, so it runs the bank until the reader's code comes. */
