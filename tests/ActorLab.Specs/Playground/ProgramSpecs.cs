@@ -62,7 +62,7 @@ public sealed class ProgramSpecs
             "dialog input[multiple]", new FilePayload { Name = $"{name}.zip", MimeType = "application/zip", Buffer = bytes.ToArray() });
         await page.WaitForFunctionAsync(
             """
-            name => location.hash === `#dropped/${name}`
+            name => document.querySelector("akka-code").work?.key.endsWith(`drop:${name}`)
               && /runs\.|to its end|ended early|not compile|did not run/.test(document.querySelector("akka-code [role=status]").textContent)
             """,
             name);
