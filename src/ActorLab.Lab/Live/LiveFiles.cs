@@ -17,7 +17,7 @@ internal static class LiveFiles
     private static readonly Lazy<Dictionary<string, string>> Files = new(() => new()
     {
         ["index.html"] = Bundler.Page("ActorLab", $"{PageAccess.Root}/", Policy),
-        ["app.js"] = Bundler.Script("live/main.js"),
+        ["app.js"] = Bundler.WholeScript("live/main.js"),
         ["app.css"] = Bundler.Style("live/main.css"),
         ["icon.svg"] = Read("base/icon.svg"),
         ["diagram.html"] = DiagramHtml.Blank(),

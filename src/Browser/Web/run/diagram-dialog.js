@@ -2,7 +2,6 @@
 import { closingButton, openDialog } from "../base/dialogs.js";
 import { button, download, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
-import { SpaceTimeDiagram } from "../diagram/diagram.js";
 
 const PLACE_FOR_DATA = '<script type="application/json" id="data">';
 
@@ -18,7 +17,7 @@ export async function openDiagram(backend, upTo = {}) {
   const closed = new AbortController();
   dialog.addEventListener("close", () => closed.abort());
   try {
-    const data = await backend.diagram(upTo, closed.signal);
+    const [data, { SpaceTimeDiagram }] = await Promise.all([backend.diagram(upTo, closed.signal), import("../diagram/diagram.js")]);
     const diagram = dialog.appendChild(new SpaceTimeDiagram(JSON.parse(data)));
     const savePage = () => backend.diagramPage().then(
       page => download("diagram.html", page.replace(PLACE_FOR_DATA, () => PLACE_FOR_DATA + data)), error => put(title, messageOf(error)));

@@ -13,6 +13,8 @@ namespace ActorLab.Lab;
 /// <param name="read">Gives a file by its path in that folder, such as <c>base/dom.js</c>.</param>
 internal sealed partial class WebBundler(Func<string, string> read)
 {
+    private const string Start = "\"use strict\";\nconst modules = {};\n";
+
     /// <summary>The page that loads <c>app.js</c> and <c>app.css</c> from a root, under a content security policy.</summary>
     public string Page(string title, string root, string policy) =>
         new StringBuilder(read("index.html")).Replace("{title}", title).Replace("{root}", root).Replace("{policy}", policy).ToString();
@@ -21,7 +23,7 @@ internal sealed partial class WebBundler(Func<string, string> read)
 
     public string Script(string entry)
     {
-        var script = new StringBuilder("\"use strict\";\nconst modules = {};\n");
+        var script = new StringBuilder(Start);
         var chunks = Chunks(entry);
         foreach (var (path, text) in InOrder(entry))
         {
@@ -32,6 +34,14 @@ internal sealed partial class WebBundler(Func<string, string> read)
         return script.ToString();
     }
 
+    /// <summary>A script that has no chunks: it already holds what it would load on demand.</summary>
+    public string WholeScript(string entry)
+    {
+        var files = TargetsIn(InOrder(entry)).Append(entry).SelectMany(InOrder).DistinctBy(file => file.Key);
+        return Start + string.Concat(files.Select(file => Definition(
+            file.Key, "=", LateImport().Replace(file.Value, call => $"Promise.resolve(modules[\"{TargetOf(file.Key, call)}\"])"))));
+    }
+
     /// <summary>
     /// By their paths from the script's folder, the files that it loads on demand. Each has the modules that the script lacks.
     /// A module that is in several chunks runs once.
@@ -39,8 +49,7 @@ internal sealed partial class WebBundler(Func<string, string> read)
     public Dictionary<string, string> Chunks(string entry)
     {
         var loaded = InOrder(entry);
-        var targets = loaded.SelectMany(file => LateImport().Matches(file.Value).Select(call => TargetOf(file.Key, call)));
-        return targets.Distinct().ToDictionary(target => target, target =>
+        return TargetsIn(loaded).ToDictionary(target => target, target =>
         {
             var missing = InOrder(target).Where(file => !loaded.ContainsKey(file.Key));
             var body = string.Concat(missing.Select(file => Definition(file.Key, "??=", file.Value)));
@@ -49,6 +58,9 @@ internal sealed partial class WebBundler(Func<string, string> read)
                 : $"export default modules => {{\n{body}return modules[\"{target}\"];\n}};\n";
         });
     }
+
+    private static IEnumerable<string> TargetsIn(OrderedDictionary<string, string> files) =>
+        files.SelectMany(file => LateImport().Matches(file.Value).Select(call => TargetOf(file.Key, call))).Distinct();
 
     /// <summary>The hash keeps a cache from giving an old chunk to a new script.</summary>
     private static string LoaderOf(string path, string chunk) =>

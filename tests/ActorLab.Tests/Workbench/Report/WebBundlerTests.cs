@@ -77,6 +77,15 @@ public sealed class WebBundlerTests
             BundlerOf(("page/main.js", "import(\"./late.js\");\n"), ("page/late.js", late)).Script("page/main.js");
     }
 
+    [Fact]
+    public void A_whole_script_holds_what_it_would_load_on_demand()
+    {
+        var script = BundlerOf(("page/main.js", "import(\"./late.js\");\n"), ("page/late.js", "later();\n")).WholeScript("page/main.js");
+
+        Assert.Matches(@"(?s)later\(\).*Promise.resolve\(modules\[""page/late.js""]\)", script);
+        Assert.DoesNotContain("import(", script, StringComparison.Ordinal);
+    }
+
     private static WebBundler BundlerOf(params (string Path, string Text)[] files) =>
         new(path => files.Single(file => file.Path == path).Text);
 }
