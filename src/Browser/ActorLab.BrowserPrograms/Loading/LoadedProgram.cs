@@ -19,6 +19,7 @@ internal sealed class LoadedProgram
     {
         Assemblies = OwnAssemblies.LoadAfresh(code.Assemblies);
         Current = this;
+        FakeData = new FakeData(Assemblies);
         NeedsOwnAddresses = code.Assemblies.Any(NamesMembersByAddress);
         _description = FindDescription();
         Manifest = _description is null ? null : ReadManifest();
@@ -40,6 +41,11 @@ internal sealed class LoadedProgram
 
     /// <summary>Each comes after those that it refers to.</summary>
     public Assembly[] Assemblies { get; }
+
+    public FakeData FakeData { get; }
+
+    /// <summary>The assembly of files that have no project; null if they have one.</summary>
+    public Assembly? OfLooseFiles => Array.Find(Assemblies, assembly => NameOf(assembly) == "Program");
 
     /// <summary>Null without a description.</summary>
     public AppManifest? Manifest { get; }
@@ -66,8 +72,7 @@ internal sealed class LoadedProgram
         }
 
         // A pasted file has no project, so nobody knows what its assembly is called.
-        var own = Array.Find(Assemblies, known => NameOf(known) == assembly)
-            ?? (Assemblies is [var only] && NameOf(only) == "Program" ? only : null);
+        var own = Array.Find(Assemblies, known => NameOf(known) == assembly) ?? OfLooseFiles;
         return own?.GetType(type) is null ? typeName : $"{type}, {own.GetName().Name}";
     }
 
@@ -125,11 +130,12 @@ internal sealed class LoadedProgram
         return Enumerable.Repeat(new NodeStart(program, group), Math.Clamp(group.Count, 0, 1_000));
     }
 
-    /// <summary>What calls itself a client or a front end starts last.</summary>
+    /// <summary>What calls itself a client or a front end starts last. The parts before a dot name the whole solution.</summary>
     private List<NodeStart> NodesWithoutDescription() =>
     [
         .. Assemblies.Where(assembly => assembly.EntryPoint is not null)
-            .OrderBy(assembly => NameOf(assembly).ToLowerInvariant() is var name && (name.Contains("client") || name.Contains("front")))
+            .OrderBy(assembly => NameOf(assembly).Split('.')[^1].ToLowerInvariant() is var name
+                && (name.Contains("client") || name.Contains("front")))
             .Select(assembly => new NodeStart(assembly, LaunchSettings.Of(assembly))),
     ];
 }

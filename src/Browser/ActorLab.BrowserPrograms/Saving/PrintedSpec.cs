@@ -16,15 +16,20 @@ internal static class PrintedSpec
             private sealed class Running : IDisposable
             {
                 private readonly Process _process;
+                private readonly Task<string> _errors;
                 private readonly List<string> _printed = [];
 
                 public Running(string program, string[] arguments, Dictionary<string, string> environment)
                 {
-                    var start = new ProcessStartInfo("dotnet", [$"{program}.dll", .. arguments])
+                    // The test project lists where the programs that it refers to were built.
+                    var built = File.ReadLines(Path.Combine(AppContext.BaseDirectory, "programs.txt"))
+                        .First(path => Path.GetFileNameWithoutExtension(path) == program);
+                    var start = new ProcessStartInfo("dotnet", ["exec", "--roll-forward", "Major", built, .. arguments])
                     {
-                        WorkingDirectory = AppContext.BaseDirectory,
+                        WorkingDirectory = Path.GetDirectoryName(built),
                         RedirectStandardInput = true,
                         RedirectStandardOutput = true,
+                        RedirectStandardError = true,
                     };
                     foreach (var (name, value) in environment)
                     {
@@ -32,17 +37,24 @@ internal static class PrintedSpec
                     }
 
                     _process = Process.Start(start)!;
+                    _errors = _process.StandardError.ReadToEndAsync();
                 }
 
                 public void Type(string line) => _process.StandardInput.WriteLine(line);
 
                 public async Task Prints(string text)
                 {
-                    using var limit = new CancellationTokenSource(Limit);
+                    var limit = Task.Delay(Limit);
                     while (!_printed.Exists(line => line.Contains(text)))
                     {
-                        var line = await _process.StandardOutput.ReadLineAsync().WaitAsync(limit.Token);
-                        Assert.True(line is not null, $"It ended before it printed \"{text}\".");
+                        var next = _process.StandardOutput.ReadLineAsync();
+                        Assert.True(await Task.WhenAny(limit, next) == next, $"It did not print \"{text}\" within {Limit}.");
+                        if (await next is not { } line)
+                        {
+                            Assert.Fail($"It ended before it printed \"{text}\". {await _errors}");
+                            return;
+                        }
+
                         _printed.Add(line);
                     }
                 }
@@ -51,7 +63,10 @@ internal static class PrintedSpec
                 {
                     _ = _process.StandardOutput.ReadToEndAsync();
                     await Task.WhenAny(_process.WaitForExitAsync(), Task.Delay(time));
-                    Assert.False(_process.HasExited && _process.ExitCode != 0, "It crashed, or exited with an error.");
+                    if (_process.HasExited && _process.ExitCode != 0)
+                    {
+                        Assert.Fail($"It exited with code {_process.ExitCode}. {await _errors}");
+                    }
                 }
 
                 public void Dispose()

@@ -23,7 +23,8 @@ internal static class ProgramSpec
             ? SimulatedSpec.Write(run, program, leftOut)
             : PrintedSpec.Write(run, program, output, files, leftOut);
 
-        List<string> lines = [$"// Saved from a run in ActorLab. It needs the package {xunit.Kit} and xunit {xunit.Number}."];
+        var needs = output is null ? $"the package {xunit.Kit}" : "the test project that comes with it";
+        List<string> lines = [$"// Saved from a run in ActorLab. It needs {needs} and xunit {xunit.Number}."];
         var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => verdict.Name);
         if (string.Join(", ", broken) is not "" and var names)
         {
@@ -33,7 +34,7 @@ internal static class ProgramSpec
 
         lines.AddRange(leftOut.Distinct().Select(what => $"// Left out: {Literals.Printable(what)}."));
         var text = string.Join('\n', [.. lines, declarations, ""]);
-        var project = SpecProject.FilesOf(text, files, program, xunit);
+        var project = SpecProject.FilesOf(text, files, program, xunit, isSimulated: output is null);
         return new JsonObject
         {
             ["name"] = SpecProject.Name,

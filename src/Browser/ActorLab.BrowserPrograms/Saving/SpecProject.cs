@@ -9,12 +9,23 @@ internal static class SpecProject
 {
     public const string Name = "SavedProgramSpec";
 
-    /// <summary>The program is in <c>src</c>. Its description moves to the test project, which has the lab's types.</summary>
+    /// <summary>A program runs from its own output folder, because the test project's has other libraries and settings.</summary>
+    private const string ListOfPrograms = """
+
+          <Target Name="ListPrograms" AfterTargets="Build">
+            <WriteLinesToFile File="$(OutDir)programs.txt" Lines="@(BuiltProgram)" Overwrite="true" />
+          </Target>
+        """;
+
+    /// <summary>
+    /// The program is in <c>src</c>. For a simulation, its description moves to the test project, which has the lab's types. A spec that
+    /// only starts the program needs none of the lab's packages.
+    /// </summary>
     public static Dictionary<string, string> FilesOf(
-        string spec, Dictionary<string, string> sources, LoadedProgram program, XunitVersion xunit)
+        string spec, Dictionary<string, string> sources, LoadedProgram program, XunitVersion xunit, bool isSimulated)
     {
         var projects = ProgramLayout.Of(sources);
-        var description = projects.Find(project => project.IsDescription);
+        var description = projects.Find(project => isSimulated && project.IsDescription);
         var files = new Dictionary<string, string> { [$"{Name}.cs"] = spec };
         foreach (var (path, text) in sources)
         {
@@ -31,8 +42,11 @@ internal static class SpecProject
                 files[path] = ProjectOfLooseFiles(program);
             }
 
-            references.Add($"""<ProjectReference Include="{SecurityElement.Escape(path)}" />""");
+            var use = isSimulated ? "" : """ReferenceOutputAssembly="false" OutputItemType="BuiltProgram" """;
+            references.Add($"""<ProjectReference Include="{SecurityElement.Escape(path)}" {use}/>""");
         }
+
+        var packages = xunit.PackageReferences.Where(package => isSimulated || !package.Contains(xunit.Kit, StringComparison.Ordinal));
 
         // A program may have opened its internal types to the name under which the lab builds its description.
         files[$"{Name}.csproj"] = $"""
@@ -47,8 +61,8 @@ internal static class SpecProject
                 <DefaultItemExcludes>$(DefaultItemExcludes);src/**</DefaultItemExcludes>
               </PropertyGroup>
               <ItemGroup>
-                {string.Join("\n    ", [.. xunit.PackageReferences, .. references])}
-              </ItemGroup>
+                {string.Join("\n    ", [.. packages, .. references])}
+              </ItemGroup>{(isSimulated ? "" : ListOfPrograms)}
             </Project>
 
             """;
@@ -62,9 +76,9 @@ internal static class SpecProject
     /// <summary>Pasted files need not name their packages, so these are the ones that the compiled program refers to.</summary>
     private static string ProjectOfLooseFiles(LoadedProgram program)
     {
-        var packages = program.Assemblies[0].GetReferencedAssemblies().Select(library => library.Name!.Split('.') switch
+        var packages = program.OfLooseFiles!.GetReferencedAssemblies().Select(library => library.Name!.Split('.') switch
         {
-            ["Akka" or "Serilog", ..] => (library.Name, library.Version!.ToString(3)),
+            ["Akka" or "Serilog" or "Autofac" or "Bogus" or "FluentAssertions", ..] => (library.Name, library.Version!.ToString(3)),
             ["Microsoft", "Extensions", ..] => ("Microsoft.Extensions.Hosting", Environment.Version.ToString(3)),
             ["ActorLab", "Agent"] => ("ActorLab", SavedSpec.PackageVersion),
             _ => default((string Name, string Version)?),
