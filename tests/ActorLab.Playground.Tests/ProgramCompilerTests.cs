@@ -6,10 +6,14 @@ namespace ActorLab.Tests.Playground;
 public sealed class ProgramCompilerTests
 {
     private const string Hello = """System.Console.WriteLine("Hello");""";
+    private const string OwnPalette = "using Petabridge.Cmd.Host;\n_ = new CommandDefinitionBuilder();";
+    private const string Local = "dotnet run --project App.csproj";
 
     [Theory]
     [InlineData("Dapper", "using Dapper;\n" + Hello, "Line 4 of App.csproj needs Dapper,", "dotnet run --project App.csproj")]
-    [InlineData("Npgsql", "using Akka.Cluster;\nusing Npgsql;\n" + Hello, "Line 4 of App.csproj needs Npgsql,", "lab up --app App.csproj")]
+    [InlineData("Npgsql", "using Npgsql;\n_ = \"provider = cluster\";", "Line 4 of App.csproj needs Npgsql,", "lab up --app App.csproj")]
+    [InlineData("Npgsql", "using Akka.Cluster;\nusing Npgsql;\n" + Hello, "Line 4 of App.csproj needs Npgsql,", Local)]
+    [InlineData("Petabridge.Cmd.Host", OwnPalette, "Line 4 of App.csproj needs Petabridge.Cmd.Host,", Local)]
     [InlineData("Akka", "\nWebApplication.Create().Run();", "Line 2 of Program.cs needs ASP.NET Core,", "dotnet run --project App.csproj")]
     public void What_the_tab_lacks_gets_one_sentence_with_a_command(string package, string source, string start, string command)
     {
@@ -49,6 +53,29 @@ public sealed class ProgramCompilerTests
         Assert.NotNull(code);
         Assert.True(Assert.Single(mistakes).IsWarning);
         Assert.StartsWith($"Line 2 of Program.cs needs a real network for {use},", mistakes[0].Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("using Akka.Bootstrap.Docker;\n_ = Akka.Configuration.Config.Empty.BootstrapFromDocker();", "Akka.Bootstrap.Docker")]
+    [InlineData("using Petabridge.Cmd.Host;\nPetabridgeCmd.Get(null).Start();", "Petabridge.Cmd")]
+    [InlineData("using Petabridge.Cmd.Host;\ndefault(Akka.Hosting.AkkaConfigurationBuilder).AddPetabridgeCmd(_ => { });", "Petabridge.Cmd")]
+    public void A_package_whose_job_the_page_does_is_replaced_with_a_warning(string source, string package)
+    {
+        var (code, mistakes) = Compile(("Program.cs", $"\n{source}"));
+
+        Assert.NotNull(code);
+        Assert.Equal(("Program.cs", 2, true), (Assert.Single(mistakes).File, mistakes[0].Line, mistakes[0].IsWarning));
+        Assert.StartsWith($"The lab replaces {package}:", mistakes[0].Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("<TargetFramework>net8.0</TargetFramework>", false)]
+    public void A_project_that_was_dropped_without_its_shared_settings_gets_the_usual_usings(string framework, bool compiles)
+    {
+        var project = ProjectWith("Akka").Replace("<OutputType>", $"{framework}<OutputType>");
+
+        Assert.Equal(compiles, Compile(("App.csproj", project), ("Program.cs", "Console.WriteLine();")).Code is not null);
     }
 
     [Fact]

@@ -56,7 +56,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 
     /// <summary>The assemblies of other people's packages.</summary>
     public static IEnumerable<string> Libraries => Engine.Concat(Signatures).Concat(Exhibits).Concat(CommandLine).Concat(Compiler)
-        .Union([.. Modules, .. Host]).Where(name => !name.StartsWith("ActorLab.", StringComparison.Ordinal));
+        .Union([.. Modules, .. Host, .. ProgramLibraries.Extras]).Where(name => !name.StartsWith("ActorLab.", StringComparison.Ordinal));
 
     /// <summary>Adds the packs to the site, and returns their list for the page.</summary>
     public JsonObject Add()
@@ -71,7 +71,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
             ("runtime", runtime), ("whole", whole), ("signatures", signatures),
             ("exhibits", FilesOf(Exhibits)), ("commands", FilesOf(CommandLine)), ("compiler", FilesOf(Compiler)),
             ("akka", [.. whole.Where(file => file.Name != NotInLean), .. FilesOf(AkkaPack.Assemblies)]),
-            ("akka-modules", FilesOf(Modules)),
+            ("akka-modules", FilesOf(Modules)), ("extras", FilesOf(ProgramLibraries.Extras)),
             ("akka-host", [.. whole, .. FilesOf([.. Exhibits, .. Modules, .. Host])]),
         ];
         return new JsonObject(packs.Select(pack => KeyValuePair.Create(pack.Name, (JsonNode?)Add(pack.Name, pack.Files))));

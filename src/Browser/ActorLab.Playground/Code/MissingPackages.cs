@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -21,15 +22,20 @@ internal static class MissingPackages
     private static readonly string[] OfSockets =
         ["Tcp.Bind", "Tcp.Connect", "Udp.Bind", "Udp.SimpleSender", "TcpStream", "TcpListener", "TcpClient", "UdpClient", "HttpClient"];
 
+    /// <summary>A program that refers to a cluster's packages may still run without a cluster.</summary>
+    private static readonly string[] OfClusters = ["WithClustering", "ProviderSelection.Cluster", "ClusterActorRefProvider"];
+
     public static bool MayLackLibrary(List<Diagnostic> errors) => errors.Exists(error => OfUnknownNames.Contains(error.Id));
 
     /// <param name="project">What was compiled.</param>
     /// <param name="packages">Its own, and those of the projects that it refers to.</param>
     /// <param name="compilation">With all libraries of the tab.</param>
     /// <param name="errors">Of that.</param>
+    /// <param name="files">All of the program.</param>
     /// <returns>Null if the errors are the reader's own.</returns>
     public static Mistake? Explain(
-        ProgramProject project, IEnumerable<PackageUse> packages, Compilation compilation, List<Diagnostic> errors)
+        ProgramProject project, IEnumerable<PackageUse> packages, Compilation compilation, List<Diagnostic> errors,
+        Dictionary<string, string> files)
     {
         var lacking = packages.Where(package => !ProgramLibraries.Has(package.Name)).ToList();
         var culprit = errors.Select(error => CulpritOf(error, lacking, compilation)).FirstOrDefault(found => found is not null);
@@ -38,12 +44,12 @@ internal static class MissingPackages
             return null;
         }
 
-        return Needs(culprit with { Name = IsOfAspNet(culprit.Name) ? AspNet : culprit.Name }, project, compilation);
+        return Needs(culprit with { Name = IsOfAspNet(culprit.Name) ? AspNet : culprit.Name }, project, files);
     }
 
     /// <summary>Code that uses sockets compiles, and the rest of its program may work, so this is a warning.</summary>
     /// <returns>Null if the project does not use any.</returns>
-    public static Mistake? WarnOfSockets(ProgramProject project, Compilation compilation)
+    public static Mistake? WarnOfSockets(ProgramProject project, Compilation compilation, Dictionary<string, string> files)
     {
         var trees = compilation.SyntaxTrees.Where(tree => Array.Exists(OfSockets, $"{tree}".Contains));
         var use = trees.SelectMany(tree => tree.GetRoot().DescendantNodes()).FirstOrDefault(node =>
@@ -54,12 +60,13 @@ internal static class MissingPackages
         }
 
         var network = new PackageUse($"a real network for {use}", place.Path, place.StartLinePosition.Line + 1);
-        return Needs(network, project, compilation) with { IsWarning = true };
+        return Needs(network, project, files) with { IsWarning = true };
     }
 
-    private static Mistake Needs(PackageUse culprit, ProgramProject project, Compilation compilation)
+    private static Mistake Needs(PackageUse culprit, ProgramProject project, Dictionary<string, string> files)
     {
-        var hasCluster = compilation.SyntaxTrees.Any(tree => $"{tree}".Contains("Akka.Cluster", StringComparison.Ordinal));
+        var hasCluster = files.Values.Any(text => Array.Exists(OfClusters, text.Contains)
+            || Regex.IsMatch(text, """provider\s*[=:]\s*[\\"]*cluster""", RegexOptions.IgnoreCase));
         var isFile = ProjectFile.IsSource(project.Path);
         var command = hasCluster ? $"lab up --app {project.Path}" : $"dotnet run {(isFile ? "" : "--project ")}{project.Path}";
         return Mistake.At(culprit.File, culprit.Line, $"Line {culprit.Line} of {culprit.File} needs {culprit.Name}, "

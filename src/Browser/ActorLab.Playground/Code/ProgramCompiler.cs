@@ -35,7 +35,7 @@ internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]
         CompilationsOf(files, _needsAllLibraries);
 
     /// <param name="files">By path: sources, project files, and files that the program reads.</param>
-    /// <returns>The code, with a warning if its description was left out or it uses sockets; if there is no code, why not.</returns>
+    /// <returns>The code, with warnings about what was left out or replaced; if there is no code, why not.</returns>
     /// <exception cref="BadInput">The files are not a program.</exception>
     public (Compiled? Code, List<Mistake> Mistakes) Compile(Dictionary<string, string> files)
     {
@@ -53,8 +53,8 @@ internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]
         if (errors.Count == 0)
         {
             var warnings = projects.Where(pair => pair.Project.IsExecutable)
-                .Select(pair => MissingPackages.WarnOfSockets(pair.Project, pair.Compilation));
-            return (code, [.. warnings.OfType<Mistake>().Take(1)]);
+                .Select(pair => MissingPackages.WarnOfSockets(pair.Project, pair.Compilation, files));
+            return (code, [.. warnings.OfType<Mistake>().Take(1), .. StandIns.WarningsFor(files)]);
         }
 
         var (failed, compilation) = projects[built.Count];
@@ -69,7 +69,7 @@ internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]
         }
 
         var packages = projects.Take(built.Count + 1).Reverse().SelectMany(pair => pair.Project.Packages);
-        return (null, MissingPackages.Explain(failed, packages, compilation, errors) is { } missing ? [missing] : mistakes);
+        return (null, MissingPackages.Explain(failed, packages, compilation, errors, files) is { } missing ? [missing] : mistakes);
     }
 
     private static IEnumerable<ResourceDescription> ResourcesOf(Dictionary<string, string> texts) => texts.Select(resource =>
@@ -88,11 +88,14 @@ internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]
             throw new BadInput("None of these files is a program: add a Program.cs, or a project with <OutputType>Exe</OutputType>.");
         }
 
+        files = StandIns.AddTo(projects, files);
+
         // All projects get the same libraries, so that the compiler reads each of those only once.
         var source = string.Join(
             '\n', projects.SelectMany(project => project.Sources.Select(path => files[path]).Concat(UsingsOf(project, files))));
         var libraries = (hasAllLibraries ? ProgramLibraries.All : ProgramLibraries.NamedIn(source))
-            .Append(typeof(Waits).Assembly.GetName().Name!).Select(name => inputs.ReferenceTo(name)).ToList();
+            .Concat(ProgramLibraries.ExtrasIn(source)).Append(typeof(Waits).Assembly.GetName().Name!)
+            .Select(name => inputs.ReferenceTo(name)).ToList();
         var result = new List<(ProgramProject Project, CSharpCompilation Compilation)>();
         var needed = new Dictionary<string, List<string>>();
         foreach (var project in projects)

@@ -89,7 +89,10 @@ internal static class ProgramLibraries
     /// <summary>The assemblies of packages that a program can refer to. The site puts them into a pack.</summary>
     public static string[] OfPackages { get; } = [.. Packages.SelectMany(group => group.Libraries).Distinct()];
 
-    /// <summary>All that the compiler can be given.</summary>
+    /// <summary>Libraries that few programs use. They have a pack of their own, which is loaded only for a source that names one.</summary>
+    public static string[] Extras { get; } = ["Autofac", "Autofac.Extensions.DependencyInjection", "Bogus", "FluentAssertions"];
+
+    /// <summary>All that the compiler can be given without that pack.</summary>
     public static string[] All { get; } = [.. Framework.SelectMany(group => group.Libraries).Union(OfPackages)];
 
     /// <summary>The libraries that a source names. It may need others too, which the compiler's errors then show.</summary>
@@ -99,7 +102,10 @@ internal static class ProgramLibraries
             .SelectMany(group => group.Libraries).Distinct(),
     ];
 
+    public static IEnumerable<string> ExtrasIn(string source) =>
+        Extras.Where(library => source.Contains(library.Split('.')[0], StringComparison.Ordinal));
+
     /// <summary>Most packages have the name of their assembly.</summary>
-    public static bool Has(string package) => All.Contains(package, StringComparer.OrdinalIgnoreCase)
+    public static bool Has(string package) => All.Concat(Extras).Contains(package, StringComparer.OrdinalIgnoreCase)
         || package is "Serilog.Sinks.ColoredConsole" or "NETStandard.Library";
 }

@@ -187,7 +187,9 @@ internal sealed class ProjectFile
 
     private List<string> Usings()
     {
-        List<string> usings = Property("ImplicitUsings") is "enable" or "true"
+        // A project without a framework has that, and most likely its usings too, in a file above the folder that was dropped.
+        var lacksSharedFile = Sdk != "" && !Named("TargetFramework").Any() && !Named("TargetFrameworks").Any();
+        List<string> usings = (Property("ImplicitUsings") ?? (lacksSharedFile ? "enable" : "")) is "enable" or "true"
             ? [.. ImplicitUsings, .. HasHostSdk ? UsingsOfHosts : []]
             : [];
         foreach (var element in Named("Using"))

@@ -77,6 +77,7 @@ export class AkkaBackend extends EngineBackend {
   /** @type {EngineBackend["useCode"]} */
   async useCode(compiled) {
     this.choosePacks(Boolean(compiled));
+    if (compiled?.needsExtras) this.engine.packs.add("extras");
     try {
       return await super.useCode(compiled);
     } catch (error) {

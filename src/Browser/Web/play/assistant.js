@@ -72,6 +72,11 @@ export class Assistant {
     return Boolean(this.#warming ?? this.#compiled);
   }
 
+  /** Whether some code has named a library of the pack that few programs need. */
+  get hasExtras() {
+    return this.#engine.packs.has("extras");
+  }
+
   /** @param {Work} work */
   setWork(work) {
     this.#work = work;
