@@ -14,6 +14,8 @@ internal sealed class ProgramRun : IApplicationRun
     /// <summary>Somebody who starts a server and then its client takes a moment between the two.</summary>
     private static readonly TimeSpan BetweenPrograms = TimeSpan.FromSeconds(1);
 
+    private static readonly TimeSpan LongIdle = TimeSpan.FromSeconds(10);
+
     private readonly LiveCluster _cluster;
     private readonly LoadedProgram _program;
     private readonly OwnActors _actors;
@@ -31,6 +33,7 @@ internal sealed class ProgramRun : IApplicationRun
         _actors = new OwnActors(program.Assemblies);
         _settings = new SystemSettings(cluster, program);
         NodeFolder.EraseAll();
+        program.FakeData.Seed(cluster.Setup.Seed);
         ProgramProcess.RunOutside(cluster.Loop.Driver);
 
         // A reader's application may have other clients, other stores, and replicas that lag.
@@ -98,7 +101,7 @@ internal sealed class ProgramRun : IApplicationRun
         string[] reading = [.. _processes.Values.Where(process => process.IsReading).Select(process => process.Name)];
         return frame with
         {
-            Values = [.. systems.SelectMany(pair => _actors.On(pair.Node.Name, pair.System))],
+            Values = [.. systems.SelectMany(pair => _actors.On(pair.Node.Name, pair.System, reading.Contains(pair.Node.Name)))],
             OwnLog = Log.Lines,
             Explanation = frame.Explanation.Length > 0 ? frame.Explanation : [new(AkkaTopic.Calm, [], Explain(living, reading))],
             Program = new ProgramFrame([.. _settings.Replaced], reading, Clients?.Phase ?? ClientsPhase.None),
@@ -134,14 +137,21 @@ internal sealed class ProgramRun : IApplicationRun
         return Clients?.Revise(verdicts, now) ?? [.. verdicts];
     }
 
-    private static string Explain(List<RunningNode> living, string[] reading)
+    private string Explain(List<RunningNode> living, string[] reading)
     {
         if (living.Count == 0)
         {
             return "No process is running.";
         }
 
-        return reading.Length > 0 ? $"{string.Join(" and ", reading)} can take a line of input." : "The program runs without a cluster.";
+        if (reading.Length > 0)
+        {
+            return $"{string.Join(" and ", reading)} can take a line of input.";
+        }
+
+        return _cluster.Loop.Now - CodeGuard.LastRun >= LongIdle
+            ? $"The program waits, perhaps for ever: none of its code has run since second {(long)CodeGuard.LastRun.TotalSeconds}."
+            : "The program runs without a cluster.";
     }
 
     private ProgramProcess? ProcessOf(string node) => _processes.GetValueOrDefault(node);

@@ -22,13 +22,20 @@ internal sealed class OwnActors(Assembly[] own)
     public OwnLog Log { get; } = new(own);
 
     /// <summary>To be called at each moment.</summary>
-    public IEnumerable<HeldValue> On(string node, ExtendedActorSystem system)
+    /// <param name="node">The name of the node.</param>
+    /// <param name="system">One of its actor systems.</param>
+    /// <param name="isReading">Whether its process waits for a line of input. An actor may do that for as long as it likes.</param>
+    public IEnumerable<HeldValue> On(string node, ExtendedActorSystem system, bool isReading = false)
     {
         var actors = new[] { system.Guardian, ActorTree.Find(system, "/system/sharding") }.OfType<IActorRef>()
             .SelectMany(ActorTree.Unsorted).Where(actor => own.Contains(ActorTree.InstanceOf(actor)?.GetType().Assembly))
             .OrderBy(actor => actor.Path.Depth).ThenBy(actor => actor.Path.Name, StringComparer.Ordinal).ToList();
         var room = system.Settings.HasCluster ? MaxActorsOfMember : MaxActorsOfStandalone;
-        actors.ForEach(actor => NoticeLongAwait(node, actor));
+        foreach (var actor in actors)
+        {
+            NoticeLongAwait(node, actor, isReading);
+        }
+
         foreach (var actor in actors.Take(room))
         {
             var name = ActorTree.NameOf(actor.Path);
@@ -60,10 +67,10 @@ internal sealed class OwnActors(Assembly[] own)
     private static string NameOf(FieldInfo field) => field.Name.Split('>')[0].TrimStart('<', '_');
 
     /// <summary>Such an actor holds no thread, so the run goes on, as it would on processes.</summary>
-    private void NoticeLongAwait(string node, IActorRef actor)
+    private void NoticeLongAwait(string node, IActorRef actor, bool isReading)
     {
         var now = EventLoop.Current.Now;
-        if (actor is not ActorRefWithCell { Underlying: ActorCell { TaskScheduler.CurrentMessage: { } message } })
+        if (isReading || actor is not ActorRefWithCell { Underlying: ActorCell { TaskScheduler.CurrentMessage: { } message } })
         {
             _awaiting.Remove(actor);
         }
@@ -75,7 +82,7 @@ internal sealed class OwnActors(Assembly[] own)
         {
             _awaiting.Remove(actor);
             Log.Add(node, "warn", $"[{ActorTree.NameOf(actor.Path)}] Its handler of {message.GetType().Name} has spent the last "
-                + $"{LongAwaitSeconds} s in an await, which holds up its mailbox: give the task a timeout, or use PipeTo.");
+                + $"{LongAwaitSeconds} s in an await or a blocking call, which holds up its mailbox: add a timeout, or use PipeTo.");
         }
     }
 

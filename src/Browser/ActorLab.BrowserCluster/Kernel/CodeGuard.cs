@@ -24,6 +24,9 @@ public static class CodeGuard
     /// <summary>Whether the present step has run any of the reader's code.</summary>
     internal static bool HasRunInStep { get; private set; }
 
+    /// <summary>The virtual time at which the reader's code last ran.</summary>
+    internal static TimeSpan LastRun { get; private set; }
+
     /// <summary>Where the reader's code was last seen in the present step; null if it has not run.</summary>
     internal static (string File, int Line)? Place => HasRunInStep ? _place : null;
 
@@ -40,7 +43,7 @@ public static class CodeGuard
     {
         if (++_rounds > MaxRoundsInStep || _ending is not null)
         {
-            Halt((file, line), $"is still in a loop after {MaxRoundsInStep:N0} rounds: a handler must return, so repeat work with a timer");
+            Halt((file, line), $"is still in a loop after {MaxRoundsInStep:N0} rounds, on the page's only thread: pace it with a timer");
         }
     }
 
@@ -70,6 +73,11 @@ public static class CodeGuard
         if (_ending is not null)
         {
             throw new CodeHalted(_ending);
+        }
+
+        if (HasRunInStep)
+        {
+            LastRun = now;
         }
 
         if (now != _stepTime)
@@ -103,11 +111,12 @@ public static class CodeGuard
     /// <param name="reason">What the last line of the reader's code does, as the rest of a sentence.</param>
     internal static void Refuse(string reason) => Halt(_place, reason);
 
-    private static void Halt((string File, int Line) place, string reason)
-    {
-        _ending ??= $"The run was stopped, because line {place.Line} of {place.File} {reason}.";
-        throw new CodeHalted(_ending);
-    }
+    /// <summary>Ends the run after the present step, which goes on.</summary>
+    /// <param name="reason">The rest of a sentence after "because".</param>
+    internal static string Stop(string reason) => _ending ??= $"The run was stopped, because {reason}.";
+
+    private static void Halt((string File, int Line) place, string reason) =>
+        throw new CodeHalted(Stop($"line {place.Line} of {place.File} {reason}"));
 
     private static unsafe long StackPosition()
     {

@@ -16,5 +16,10 @@ public static class OwnEnvironment
         CodeGuard.Refuse($"exits with code {code}");
     }
 
+    public static void FailFast(string? message) => FailFast(message, null);
+
+    public static void FailFast(string? message, Exception? exception) =>
+        CodeGuard.Refuse($"ends its process with FailFast: {Core.SafeText.Shorten(message ?? $"{exception?.Message}", 200).TrimEnd('.')}");
+
     public static string[] GetCommandLineArgs() => CommandLine?.Invoke() ?? [];
 }

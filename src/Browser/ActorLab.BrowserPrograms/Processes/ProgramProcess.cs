@@ -1,11 +1,13 @@
 using System.Diagnostics;
 using System.Reflection;
+using ActorLab.Agent;
 using ActorLab.Core;
 using ActorLab.Playground;
 using ActorLab.Seeded;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
+using Akka.Event;
 
 namespace ActorLab.BrowserPrograms;
 
@@ -16,6 +18,8 @@ internal sealed class ProgramProcess
     public const string TypedLevel = "typed";
 
     public const string Prompt = "> ";
+
+    private const string NoArguments = "It got no arguments: \"commandLineArgs\" in Properties/launchSettings.json gives it some.";
 
     private static ProgramProcess? _entered;
 
@@ -155,10 +159,17 @@ internal sealed class ProgramProcess
         Systems.RemoveAll(earlier => earlier.System.WhenTerminated.IsCompleted);
         Systems.Add((node, system));
         Agent.Watch.FollowFailuresAndClaims(system);
+        EventTap.On(system, logged => BrowserGaps.StopIfCauseOf(((Error)logged).Cause, node.Name), typeof(Error));
         _log.Watch(system, node.Name, LoggerOverrides.ShownLevel(own));
         FollowShutdown(node, system, own.GetConfig("akka.coordinated-shutdown") ?? Config.Empty);
         _cluster.Loop.Process = _node.Process;
     }
+
+    /// <summary>These exceptions say nothing of their own.</summary>
+    private static Exception WithoutWrappers(Exception error) =>
+        error is AggregateException or TargetInvocationException or TypeInitializationException && error.InnerException is { } inner
+            ? WithoutWrappers(inner)
+            : error;
 
     private void Enter()
     {
@@ -205,17 +216,25 @@ internal sealed class ProgramProcess
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
-            if (!HasEnded && error.GetBaseException() is not CodeHalted)
+            if (!HasEnded && error.GetBaseException() is not CodeHalted && !BrowserGaps.StopIfCauseOf(error, Name))
             {
-                Crash = SentenceOf(error.GetBaseException());
+                Crash = SentenceOf(WithoutWrappers(error));
                 _log.Add(Name, "error", Crash);
             }
 
             return;
         }
 
+        if (Systems.Count == 0 && main.GetParameters().Length > 0 && Start.Manifest.Arguments.Length == 0 && UsesAkka())
+        {
+            _log.Flush(Name);
+            _log.Add(Name, "warn", $"{Name} ended before it started an actor system. {NoArguments}");
+        }
+
         await RunExitHooks().ConfigureAwait(false);
     }
+
+    private bool UsesAkka() => Start.Program.GetReferencedAssemblies().Any(library => library.Name == "Akka");
 
     private string SentenceOf(Exception error)
     {
@@ -227,7 +246,9 @@ internal sealed class ProgramProcess
         name = name?.Split("g__")[^1].TrimStart('<').Split('>', '|')[0].Replace(Waits.TwinSuffix, "", StringComparison.Ordinal);
         var place = name is null ? "" : $" in {name}";
         var lacksArguments = name == "Main" && error is IndexOutOfRangeException && Start.Manifest.Arguments.Length == 0;
-        var hint = lacksArguments ? " It got no arguments: \"commandLineArgs\" in Properties/launchSettings.json gives it some." : "";
-        return $"{Name} threw {error.GetType().Name}{place}: {SafeText.Shorten(error.Message, 300).TrimEnd('.')}.{hint}";
+        var hint = lacksArguments ? $" {NoArguments}" : "";
+        var messages = new[] { error, error.GetBaseException() }.Distinct()
+            .Select(part => $"{SafeText.Shorten(part.Message, 300).TrimEnd('.')}.");
+        return $"{Name} threw {error.GetType().Name}{place}: {string.Join(' ', messages)}{hint}";
     }
 }

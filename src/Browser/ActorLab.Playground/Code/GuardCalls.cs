@@ -29,7 +29,7 @@ internal static class GuardCalls
     }
 
     private static bool IsNativeOfEnvironment(MemberReference member) =>
-        member is { Name: "Exit" or "GetCommandLineArgs", DeclaringType.FullName: "System.Environment" };
+        member is { Name: "Exit" or "FailFast" or "GetCommandLineArgs", DeclaringType.FullName: "System.Environment" };
 
     private static void Guard(MethodDefinition method, TypeReference guard)
     {

@@ -1,5 +1,5 @@
 // <akka-code> is the source of an Akka.NET program. It compiles and runs the reader's version, and downloads it.
-import { button, make, put } from "../base/dom.js";
+import { button, make, put, say } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { openApplications, pathOf } from "./akka-applications.js";
 import { isNormalEnd } from "./akka-backend.js";
@@ -19,6 +19,8 @@ import { Stopped } from "./engine.js";
 export class AkkaCode extends CodePanel {
   #runs = 0;
   #name = "";
+  /** What the status last said about the open run. */
+  #saidOfRun = "";
   #earlier = make("p", { class: "earlier" });
   #backend;
   #player;
@@ -32,6 +34,8 @@ export class AkkaCode extends CodePanel {
     this.#backend = backend;
     this.#player = player;
     this.status.after(this.#earlier);
+    backend.frames.add(() => this.#reviseWhatRuns());
+    backend.losses.add(() => this.#reviseWhatRuns("The run was stopped. Your text is kept."));
     this.append(make("div", { class: "buttons" }, button("Open a program…", openApplications), button("Download", () => this.#download())));
   }
 
@@ -83,7 +87,8 @@ export class AkkaCode extends CodePanel {
       backend.source = source;
       this.running = edits;
       const runs = await replay();
-      if (isCurrent()) put(this.status, runs ? this.#whatRuns() : make("b", { class: "bad" }, "It did not run. Your text is kept."));
+      this.#saidOfRun = this.#whatRuns();
+      if (isCurrent()) put(this.status, runs ? this.#saidOfRun : make("b", { class: "bad" }, "It did not run. Your text is kept."));
       return runs;
     } catch (error) {
       if (error instanceof Stopped || !isCurrent()) return false;
@@ -91,6 +96,13 @@ export class AkkaCode extends CodePanel {
       if (!backend.frame) this.#player.hideRun();
       return false;
     }
+  }
+
+  /** A run can end long after Run, and the reader can go back from its end. Any other status stays. */
+  #reviseWhatRuns(text = "") {
+    if (!this.#saidOfRun || this.status.textContent !== this.#saidOfRun) return;
+    this.#saidOfRun = text || this.#whatRuns();
+    say(this.status, this.#saidOfRun);
   }
 
   #whatRuns() {

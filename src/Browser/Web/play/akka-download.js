@@ -22,14 +22,14 @@ function commandsFor(files) {
   const sources = paths.filter(path => isSource(path) && path !== description);
   const projects = paths.filter(path => path.endsWith(".csproj"));
   const programs = projects.filter(path => /Exe\s*<\/OutputType>|Sdk\.(Web|Worker)/i.test(files[path]) && !/Test\.Sdk|xunit/.test(files[path]));
-  const hasCluster = paths.some(path => /Akka\.Cluster|provider\s*[=:]\s*"?cluster/i.test(files[path]));
+  const hasCluster = paths.some(path => /WithClustering|ProviderSelection\.Cluster|ClusterActorRefProvider|provider\s*[=:]\s*[\\"]*cluster/i.test(files[path]));
   if (projects.length === 0 && sources.length > 1) return { commands: [["dotnet run", ""]], advice: PROJECT_ADVICE };
   const commands = projects.length > 0
     ? (programs.length > 0 ? programs : projects).map(path => [`dotnet run --project ${quoted(path)}`, hasCluster ? "one node, without the lab" : ""])
     : [[`dotnet run ${quoted(sources[0] ?? "Program.cs")}`, ""]];
   const app = description ?? (programs.length === 1 ? programs[0] : undefined);
   if (hasCluster && app) commands.push([`lab up --app ${quoted(app)}`, "processes, with a console for faults"]);
-  if ((hasCluster || description) && app) commands.push([`lab simulate --app ${quoted(app)} --runs 20`, "simulation, with random faults"]);
+  if (hasCluster && app) commands.push([`lab simulate --app ${quoted(app)} --runs 20`, "simulation, with random faults"]);
   const lacksPackages = projects.length === 0 && !/^#:package /m.test(files[sources[0]] ?? "");
   return { commands, advice: lacksPackages ? PACKAGE_ADVICE : undefined };
 }

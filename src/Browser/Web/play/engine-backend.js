@@ -24,6 +24,8 @@ export class EngineBackend extends Backend {
   puzzle;
   /** @type {Listeners<boolean>} */
   busy = new Listeners();
+  /** @type {Listeners<Lost>} Told when the worker has crashed, or has taken too long. */
+  losses = new Listeners();
   /** @type {Engine} */
   engine = new Engine([], next => {
     if (next.do === "use") return [];
@@ -132,7 +134,9 @@ export class EngineBackend extends Backend {
       await this.#move(move, seconds);
       return true;
     } catch (error) {
-      if (!(error instanceof Stopped)) this.notice.tell(error instanceof Lost ? `${error.message} Your code and your steps are kept.` : error);
+      if (error instanceof Stopped) return false;
+      this.notice.tell(error instanceof Lost ? `${error.message} Your code and your steps are kept.` : error);
+      if (error instanceof Lost) this.losses.tell(error);
       return false;
     }
   }
