@@ -17,7 +17,7 @@ internal static partial class SecretLines
             var lines = text.Split('\n').Zip(Secrets.MaskAt(text, PlacesIn(path, text)).Split('\n'));
             foreach (var (index, (_, masked)) in lines.Index().Where(line => line.Item.First != line.Item.Second))
             {
-                found.Add((JsonNode)new JsonObject { ["file"] = path, ["line"] = index + 1, ["masked"] = masked });
+                found.Add((JsonNode)new JsonObject { ["file"] = path, ["line"] = index + 1, ["masked"] = WithQuotedNumbers(path, masked) });
             }
         }
 
@@ -28,6 +28,7 @@ internal static partial class SecretLines
     private static List<(int Start, int End)> PlacesIn(string path, string text)
     {
         List<(int Start, int End)> places = [.. SecretSpellings.In(text), .. SecretSpellings.ConnectionsIn(text), .. ValuesIn(text)];
+        places = places.ConvertAll(place => InsideItsString(text, place));
         if (places.Count > 0 && ProjectFile.IsSource(path))
         {
             var root = CSharpSyntaxTree.ParseText(text).GetRoot();
@@ -37,6 +38,17 @@ internal static partial class SecretLines
         return places;
     }
 
+    /// <summary>The value of a switch such as <c>--password x</c> ends with the string that it stands in.</summary>
+    private static (int Start, int End) InsideItsString(string text, (int Start, int End) place)
+    {
+        var quote = LastWordOfString().Match(text, place.Start);
+        return quote.Success ? (place.Start, Math.Min(place.End, quote.Index + quote.Length)) : place;
+    }
+
+    /// <summary>A masked number must not spoil its JSON.</summary>
+    private static string WithQuotedNumbers(string path, string line) =>
+        path.EndsWith(".json", StringComparison.OrdinalIgnoreCase) ? MaskedNumber().Replace(line, $"\"{Secrets.Masked}\"") : line;
+
     private static bool IsCode(SyntaxToken token, int position) => token.Span.Contains(position) && token.Kind() is not (
         SyntaxKind.StringLiteralToken or SyntaxKind.InterpolatedStringTextToken or SyntaxKind.Utf8StringLiteralToken
         or SyntaxKind.SingleLineRawStringLiteralToken or SyntaxKind.MultiLineRawStringLiteralToken
@@ -45,14 +57,22 @@ internal static partial class SecretLines
     /// <summary>The values of settings, which the lab also knows by a name such as <c>Jwt:Key</c>, or by their random look.</summary>
     private static IEnumerable<(int Start, int End)> ValuesIn(string text) =>
         from Match setting in Setting().Matches(text)
-        let value = setting.Groups["value"]
+        from value in setting.Groups["value"].Captures
         from part in SecretSpellings.PartsOf(setting.Groups["name"].Value, value.Value)
         let start = value.Index + value.Value.IndexOf(part, StringComparison.Ordinal)
         select (start, start + part.Length);
 
     [GeneratedRegex("""
         \bkey="(?<name>[^"\r\n]+)"\ +value="(?<value>[^"\r\n]+)"                           # App.config
-        | (?<![\w.:-]) (?<name>[\w.:-]{1,100}) "?\]? \ *[:=]\ * "(?<value>[^"\r\n]+)"      # JSON, HOCON and C#
+        | (?<![\w.:-]) (?<name>[\w.:-]{1,100}) "?\]? \ *[:=]\s*                            # JSON, HOCON and C#:
+          ( "(?<value>[^"\r\n]+)" | (?<value>\d{4,})\b                                     # a text, a number
+          | \[ (\s* "(?<value>[^"\r\n]+)" \s*,?)+ )                                        # or a list
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
     private static partial Regex Setting();
+
+    [GeneratedRegex("""\G(?<=--[\w-]+\ )(\\.|[^\s"\\])+(?=")""")]
+    private static partial Regex LastWordOfString();
+
+    [GeneratedRegex("""(?<="\s*:\s*|^\s*)\*\*\*(?=\s*([,}]|$))""")]
+    private static partial Regex MaskedNumber();
 }

@@ -23,6 +23,10 @@ const fileList = edits => [
   make("p", { class: "carried" }, Object.entries(edits).map(([path, text]) => text === null ? `${path} (removed)` : path).join(", ")),
 ];
 
+/** @param {Edits} edits No search finds every secret, and the reader may never have opened these files. */
+const settingsIn = edits => Object.entries(withoutRemoved(edits)).filter(([path]) => !/\.(cs|csproj|props|sln|slnx|md)$/i.test(path))
+  .map(([path, text]) => make("details", { open: "" }, make("summary", {}, `${path}, as the link has it`), make("pre", { tabindex: 0 }, text)));
+
 /** @type {(edits: Edits, secrets: SecretLine[], choose: (secret: SecretLine, isMasked: boolean) => void) => unknown} */
 const secretList = (edits, secrets, choose) => secrets.length > 0 && [
   make("h3", { class: "warn" }, "These lines seem to hold secrets"),
@@ -47,13 +51,16 @@ export async function openAkkaShare(backend, panel, saved) {
     const secrets = edits ? await panel.findSecrets(withoutRemoved(edits)) : [];
     const masked = new Set(secrets);
     const field = make("div");
+    const settings = make("div", { class: "stack carried-settings" });
     const steps = make("p", { class: "hint" }, "Every browser takes the same steps. Their trace hash at this moment: ", make("code", {}, traceHash));
     let choices = 0;
     const showLink = async () => {
       const choice = ++choices;
       put(field); // A link with a line that has just been masked must not be copied meanwhile.
       steps.hidden = !traceHash || masked.size > 0;
-      const link = await linkField({ saved: { ...saved, setup: { ...saved.setup, hocon } }, folder, edits: edits && withMasks(edits, [...masked]) });
+      const sent = edits && withMasks(edits, [...masked]);
+      put(settings, sent && settingsIn(sent));
+      const link = await linkField({ saved: { ...saved, setup: { ...saved.setup, hocon } }, folder, edits: sent });
       if (choice === choices) put(field, link);
     };
     await showLink();
@@ -65,6 +72,7 @@ export async function openAkkaShare(backend, panel, saved) {
         else masked.delete(secret);
         showLink();
       }),
+      settings,
       hocon && [make("p", {}, "Of your HOCON, it has only the keys that take effect here, with secrets masked:"), make("pre", {}, hocon)]);
   } catch (error) {
     put(body, make("p", { class: "bad" }, messageOf(error)));
