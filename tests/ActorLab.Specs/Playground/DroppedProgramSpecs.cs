@@ -1,6 +1,8 @@
+using System.Diagnostics;
 using System.IO.Compression;
 using System.Text;
 using ActorLab.Specs.Live;
+using ActorLab.Specs.Seeded;
 using Microsoft.Playwright;
 
 namespace ActorLab.Specs.Playground;
@@ -32,7 +34,31 @@ public sealed class DroppedProgramSpecs
         await page.ClickAsync("akka-code .primary");
         await page.Shows(Output, "Mine runs.");
         await page.Shows(".ending:not(.bad)", "exit code 0");
+        await page.Shows("akka-code [role=status]", "has run to its end");
+
+        var other = await page.RunAndWaitForPopupAsync(() => page.EvaluateAsync("() => { open(location.href); }"));
+        await other.Replace("Mine runs.", "Theirs runs.");
+        await page.Shows("page-notice", "Another tab has changed Program.cs");
         Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task The_saved_spec_of_the_new_program_passes_until_the_program_throws()
+    {
+        await using var site = await ServedSite.Start();
+        using var place = new Workplace();
+        var page = await site.Open("#new");
+        await page.Shows(Output, "The total is 3.");
+        await page.Press("Save as spec");
+        var download = await page.RunAndWaitForDownloadAsync(() => page.Press("Save the test project"));
+        await ZipFile.ExtractToDirectoryAsync(await download.PathAsync(), place.Folder);
+        Assert.Matches("Passed: +1,", await place.Run(0, Test()));
+
+        place.Write("src/Program.cs", """throw new InvalidOperationException("No total today");""");
+        Assert.Contains("No total today", await place.Run(1, Test()), StringComparison.Ordinal);
+
+        static ProcessStartInfo Test() => new("dotnet", ["test", "--disable-build-servers"]);
     }
 
     [ProgramFact("chromium", "chromium")]
@@ -59,6 +85,7 @@ public sealed class DroppedProgramSpecs
         Assert.Equal("""{ "ApiKey": "***" }""", (await masked.DownloadFiles())["appsettings.json"]);
         await page.Press("Share");
         await page.Shows(".secrets", "s3cr3tvalue");
+        await page.Shows(".carried-settings", """{ "ApiKey": "***" }""");
         await page.UncheckAsync(".secrets input");
         var whole = await site.Open(new Uri(await page.InputValueAsync(".link-field")).Fragment);
         Assert.Equal(Settings, (await whole.DownloadFiles())["appsettings.json"]);

@@ -38,6 +38,9 @@ public sealed class EditorSpecs
         await page.Keyboard.PressAsync("Control+k");
         await page.Keyboard.PressAsync("Control+i");
         await page.Shows(".monaco-hover", "Returns a task");
+        await page.Keyboard.PressAsync("Escape"); // It closes the hover, and must not also leave the editor.
+        await page.Keyboard.TypeAsync(".Wait");
+        await page.Shows(".editor .view-lines", "system.WhenTerminated.Wait");
         Assert.Empty(site.Errors);
     }
 

@@ -36,6 +36,9 @@ export class CodePanel extends HTMLElement {
     this.append(make("div", { class: "head" }, this.actions, tools), this.status, tabs.list, place, this.results);
     place.addEventListener("focusin", () => this.#warmUpForProgram());
     backend.frames.add(() => this.#sayWhoseRun());
+    addEventListener("storage", ({ key }) => {
+      if (key === this.work?.key) this.#warnOfOtherTab(this.work);
+    });
   }
 
   get runsWhatIsShown() {
@@ -98,7 +101,7 @@ export class CodePanel extends HTMLElement {
     if (work !== this.work) return;
     this.#clearGrades();
     put(this.status, !assembly && make("b", { class: "bad" }, "It does not compile."));
-    return assembly ? { kind, assembly, task: kind === "exercise" ? name : undefined } : undefined;
+    return assembly ? { kind, assembly, task: kind === "exercise" ? name : undefined, needsExtras: this.#assistant.hasExtras } : undefined;
   }
 
   /** @param {Record<string, string>} files Gives their lines that look like secrets. */
@@ -137,6 +140,12 @@ export class CodePanel extends HTMLElement {
     this.sources.setWork(work);
     this.#assistant.setWork(work);
     put(this.results);
+  }
+
+  /** @param {Work} work The browser keeps one version of each file, which is the one that was edited last. */
+  #warnOfOtherTab(work) {
+    const [path] = work.replacedElsewhere;
+    if (path) this.backend.notice.tell(`Another tab has changed ${path}, and the browser keeps that version. Edit it here to keep this one.`);
   }
 
   #sayWhoseRun() {

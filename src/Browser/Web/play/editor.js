@@ -74,7 +74,11 @@ export async function createEditor(place, { onChange, onRun, ask }) {
   // The list of mistakes takes its room from the editor, perhaps from the line that is being typed.
   editor.onDidLayoutChange(() => editor.hasTextFocus() && editor.revealPosition(editor.getPosition()));
   editor.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.Enter, onRun);
-  editor.addCommand(monaco.KeyCode.Escape, () => place.parentElement?.querySelector("button")?.focus(), "!suggestWidgetVisible && !findWidgetVisible");
+  // Monaco hides a hover at any key, before it looks for that key's command.
+  const hadHover = editor.createContextKey("hadHover", false);
+  place.addEventListener("keydown", () => hadHover.set(Boolean(place.querySelector(".monaco-hover:not(.hidden)"))), { capture: true });
+  editor.addCommand(monaco.KeyCode.Escape, () => place.parentElement?.querySelector("button")?.focus(),
+    "!suggestWidgetVisible && !findWidgetVisible && !hadHover");
   /** @type {Map<string, Untyped>} By path. Each keeps the history of its edits. */
   const models = new Map();
 

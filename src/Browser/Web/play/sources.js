@@ -134,7 +134,12 @@ export class Sources {
 
   #add() {
     const work = this.#work;
-    if (work) askForPath(work, "", path => this.#changeFiles(work, { [path]: firstTextOf(work, path, this.path) }, path));
+    if (!work) return;
+    askForPath(work, "", path => {
+      const text = firstTextOf(work, path, this.path);
+      this.#changeFiles(work, { [path]: text }, path);
+      this.#editor?.goTo(text.split("\n").length, 1);
+    });
   }
 
   /** @param {string} old */

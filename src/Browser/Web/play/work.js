@@ -76,6 +76,12 @@ export class Work {
     return withoutRemoved({ ...this.originals, ...this.edits });
   }
 
+  /** The changed files of which another tab has stored another version since. */
+  get replacedElsewhere() {
+    const stored = this.#stored() ?? {};
+    return Object.keys(this.edits).filter(path => stored[path] !== this.edits[path]);
+  }
+
   async load() {
     if (this.hasOriginals) this.originals = await loadJson(`sources/${this.folder.name}.${ENDINGS[this.folder.kind]}`);
   }
