@@ -3,9 +3,10 @@ import { address, launch, report, shows, timed } from "./browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-const ROUNDS = Number(process.env.ROUNDS ?? 3);
+const ROUNDS = Number(process.env.ROUNDS ?? 4);
 const LATER_EDITS = 3;
 const MILLIS_OF_TYPING = 10_000;
+const MILLIS_OF_READING = 3000;
 const STATUS = "akka-code [role=status]";
 
 const browser = await launch();
@@ -61,7 +62,14 @@ async function startRaft(site, name) {
   await page.close();
 }
 
-/** @type {(site: string, name: string) => Promise<void>} Run is pressed right after each edit, so nothing is compiled ahead. */
+/** The editor compiles ahead when the reader pauses, so a later edit is measured with and without a pause before Run. */
+const EDITS = [
+  { what: "the first edit, after typing", typing: MILLIS_OF_TYPING, pause: 0 },
+  ...Array(LATER_EDITS).fill({ what: "a later edit", typing: 0, pause: 0 }),
+  { what: "a later edit, after a pause", typing: 0, pause: MILLIS_OF_READING },
+];
+
+/** @type {(site: string, name: string) => Promise<void>} */
 async function editBank(site, name) {
   const page = await newPage();
   await measure(`${name}: the unedited bank, from its address to 10 s`, async () => {
@@ -70,9 +78,10 @@ async function editBank(site, name) {
     await untilServing(page);
   });
   await page.click("button:text-is('Code')");
-  for (let edit = 0; edit <= LATER_EDITS; edit++) {
-    await addAfter(page, "Recover<Deposited>", `Command<int>(number => Sender.Tell(number + ${edit}));`, edit === 0 ? MILLIS_OF_TYPING : 0);
-    await measure(`${name}: ${edit === 0 ? "the first edit, after typing" : "a later edit"}, from Run to 10 s`, async () => {
+  for (const [edit, { what, typing, pause }] of EDITS.entries()) {
+    await addAfter(page, "Recover<Deposited>", `Command<int>(number => Sender.Tell(number + ${edit}));`, typing);
+    await page.waitForTimeout(pause);
+    await measure(`${name}: ${what}, from Run to 10 s`, async () => {
       await run(page);
       await untilServing(page);
     });
@@ -97,8 +106,9 @@ async function editNewProgram() {
 }
 
 for (let round = 0; round < ROUNDS; round++) {
-  for (const [name, site] of Object.entries(sites)) await startRaft(site, name);
-  for (const [name, site] of Object.entries(sites)) await editBank(site, name);
+  const inTurn = round % 2 === 0 ? Object.entries(sites) : Object.entries(sites).reverse();
+  for (const [name, site] of inTurn) await startRaft(site, name);
+  for (const [name, site] of inTurn) await editBank(site, name);
   await editNewProgram();
 }
 for (const [what, values] of times) report(what, values);
