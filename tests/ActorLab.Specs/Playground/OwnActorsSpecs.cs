@@ -20,8 +20,8 @@ public sealed class OwnActorsSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open(ServedSite.LinkTo("""
-            {"saved": {"setup": {"name": "akka"}, "branches": [["@12000000 journal fail", "@12000000 bank deposit account-1 100",
-              "@13000000 journal heal", "@26000000 bank balance account-1", "@27000000"]]}}
+            {"saved": {"setup": {"name": "akka"}, "branches": [["@10000000 bank balance account-1", "@12000000 journal fail",
+              "@12000000 bank deposit account-1 100", "@13000000 journal heal", "@26000000 bank balance account-1", "@27000000"]]}}
             """));
         await page.Shows("run-verdict.holds");
         await ReplyEarly(page);
@@ -100,7 +100,11 @@ public sealed class OwnActorsSpecs
         await page.IsLegible();
         await page.IsAccessible();
         await page.Press("Code");
-        await page.Type("client read account-1");
+        await page.FillAsync(".prompt input", "client read account-1");
+        await page.PressAsync(".prompt input", "Enter");
+        await page.Shows(".done li", "Waiting for the nodes");
+        await page.GoToSecond(14);
+        await page.Did("client read account-1");
         await page.Press("Add a file…");
         await page.FillAsync("dialog input", "App/account");
         await page.Press("Add");
@@ -148,6 +152,8 @@ public sealed class OwnActorsSpecs
         await page.Shows(Status, "This code has changes");
         await page.Replace("new Thread(() => { }).Start();", "Thread.Sleep(100);");
         await Run(page);
+        await page.Shows(Status, "Your version runs");
+        await page.GoToSecond(5);
         await page.Shows("akka-story li", "Job 2 is done");
         Assert.Empty(site.Errors);
     }
