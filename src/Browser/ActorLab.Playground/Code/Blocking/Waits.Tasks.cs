@@ -115,6 +115,8 @@ public static partial class Waits
             return false;
         }
 
+        cancellationToken.ThrowIfCancellationRequested();
+
         // The continuation is queued. Otherwise the program would go on inside the actor that completes the task.
         await task.WaitAsync(TimeSpan.FromMilliseconds(millis), cancellationToken)
             .ContinueWith(ended => ended.Exception, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
