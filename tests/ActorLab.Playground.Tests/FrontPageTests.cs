@@ -13,7 +13,7 @@ public sealed class FrontPageTests
     private static readonly Dictionary<string, string[]> Ideas = new()
     {
         ["raft"] = ["election timer expires: starts an election", "leads term 1", "is committed"],
-        ["paxos"] = ["n1/proposer is asked", "n2/proposer is asked", "is chosen"],
+        ["paxos"] = ["propose blue", "blue is chosen", "propose red", "n3/acceptor gets Accept.*blue"],
         ["chain"] = ["mines block 1", "mines block 1", "mines block 2"],
         ["snapshot"] = [@"#1: \d+ in accounts, [1-9] in flight"],
         ["generals"] = ["lies to", "obeys"],

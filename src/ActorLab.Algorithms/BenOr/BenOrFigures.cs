@@ -105,7 +105,10 @@ internal static class BenOrFigures
         BenOrState process => new(
             ("input", Cards.OrNothing(process.Disk.Input)),
             ("round", Cards.OrNothing(process.At?.Round)),
-            ("decided", Cards.OrNothing(process.Disk.Decided))),
+            ("decided", Cards.OrNothing(process.Disk.Decided)))
+        {
+            Face = ConsensusCards.FaceOf(process.Disk.Input, process.Disk.Decided),
+        },
         HostState { Latest: { } latest } host when host.Parts.Find(latest) is { } part => CardOf(part.Process),
         _ => null,
     };

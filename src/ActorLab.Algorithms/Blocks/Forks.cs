@@ -5,6 +5,8 @@ namespace ActorLab.Algorithms.Blocks;
 /// <summary>The tree of forks, for the console and the live page.</summary>
 internal static class Forks
 {
+    public const string RowName = "forks";
+
     private const int ShownHeights = 14;
 
     public static Report Table<T>(BlockTree<T> tree, Func<T, string> author) => new()
@@ -21,7 +23,7 @@ internal static class Forks
 
     /// <summary>The end of the best chain, and the other branches at those heights.</summary>
     public static StateRow Row<T>(BlockTree<T> tree, Func<TreeNode<T>, StateCell> cell) => new(
-        "forks",
+        RowName,
         [
             .. Stale(tree).Prepend(tree.Best.Last)
                 .SelectMany(tip => tree.Ancestry(tip).TakeWhile(node => node.Height > tree.Head.Height - ShownHeights))

@@ -13,6 +13,10 @@ internal static class BroadcastFigures
         Facts = FactsOf,
         Card = state => state is BroadcastState { Disk: var disk }
             ? new(("delivered", $"{disk.Delivered}"), ("unconfirmed", $"{disk.Owed.Values.Sum(owed => owed.Count)}"))
+            {
+                Queue = [.. disk.Early.Values.Concat(disk.Waiting.Values).Concat(disk.Unordered.Values)
+                    .Select(packet => new Box(TextOf(packet), Ink.Warn))],
+            }
             : null,
         Figures = run => [DeliveriesIn(run, rung)],
         Label = message => message switch

@@ -15,6 +15,8 @@ internal static class GeneralsFigures
         Card = CardOf,
         Figures = Draw,
         Groups = Commander,
+        Arrows = Arrived,
+        Layout = StageLayout.Ring,
         Label = message => SaidIn(message) switch
         {
             GeneralsMessage.Signed signed => $"{signed.Order}, signed {string.Join(", ", signed.Path.Generals)}",
@@ -32,19 +34,46 @@ internal static class GeneralsFigures
     /// <summary>Nobody is outlined where several generals have given orders.</summary>
     private static IEnumerable<ActorGroup> Commander(RunSoFar run) =>
         run.Messages.Where(sent => SaidIn(sent.Message)?.Saying.Path.Count == 1).Select(sent => sent.From).Distinct().ToList() is [var only]
-            ? [new(new("commander", Ink.Purple), only.Role, [only.Node])]
+            ? [new(new("commander", Ink.Dim), only.Role, [only.Node])]
             : [];
+
+    /// <summary>The orders that have arrived, each lie marked. Many generals would hide each other's, so of those only the lies.</summary>
+    private static IEnumerable<Arrow> Arrived(RunSoFar run)
+    {
+        var words = WordsOf(run).FindAll(word => word.Sent.ReceivedIn is not null);
+        var areFew = words.DistinctBy(word => word.Sent.To).Count() < MaxInRing;
+        return from word in words
+               where areFew || word.Sent.IsLie
+               group word by (word.Sent.From, word.Sent.To) into link
+               let worst = link.MaxBy(word => word.Sent.IsLie)
+               let label = worst.Sent.IsLie ? new Box($"lie: {worst.Order}", Ink.Bad) : new Box(worst.Order, InkOf(worst.Order))
+               orderby worst.Sent.IsLie descending
+               select new Arrow(link.Key.From.Node.Name, link.Key.To.Node.Name, label);
+    }
+
+    /// <summary>Null for the generals of the paper, who fight one battle only.</summary>
+    private static CampMessage.Word? LastWordOf(RunSoFar run) =>
+        run.Messages.Select(sent => sent.Message).OfType<CampMessage.Word>().LastOrDefault();
+
+    /// <summary>The orders of the last battle's first two rounds.</summary>
+    private static List<Told> WordsOf(RunSoFar run)
+    {
+        var battle = LastWordOf(run)?.Battle;
+        return
+        [
+            .. from sent in run.Messages
+               let said = sent.Message is CampMessage.Word word && word.Battle == battle ? word.Said : sent.Message as GeneralsMessage
+               where said is { Saying.Path.Count: 1 or 2 }
+               select new Told(sent, said.Saying.Path, said.Saying.Order),
+        ];
+    }
 
     private static IEnumerable<Figure> Draw(RunSoFar run)
     {
-        var battle = run.Messages.Select(sent => sent.Message).OfType<CampMessage.Word>().LastOrDefault()?.Battle;
-        var generals = battle is { } id
+        var generals = LastWordOf(run)?.Battle is { } id
             ? run.All<CampState>().ToMap(camp => camp.Node, camp => camp.State.Battles.Find(id)?.General)
             : run.All<GeneralState>().ToMap(one => one.Node, one => (GeneralState?)one.State);
-        var words = (from sent in run.Messages
-                     let said = sent.Message is CampMessage.Word word && word.Battle == battle ? word.Said : sent.Message as GeneralsMessage
-                     where said is { Saying.Path.Count: 1 or 2 }
-                     select new Told(sent, said.Saying.Path, said.Saying.Order)).ToList();
+        var words = WordsOf(run);
         if (generals.IsEmpty)
         {
             return [];
@@ -181,7 +210,10 @@ internal static class GeneralsFigures
         GeneralState.Loyal loyal => new(
             ("holds", Cards.List(loyal.Heard.Values.Concat(loyal.Signed.Keys).Order(StringComparer.Ordinal).CountBy(order => order)
                 .Select(same => $"{same.Value} {same.Key}"))),
-            ("decides", loyal.Decision is { } decision ? new Box(decision, InkOf(decision)) : Cards.OrNothing(null))),
+            ("decides", loyal.Decision is { } decision ? new Box(decision, InkOf(decision)) : Cards.OrNothing(null)))
+        {
+            Face = loyal.Decision is { } order ? new Box(order, InkOf(order)) : "",
+        },
         CampState camp when camp.Battles.Values.LastOrDefault()?.General is { } general => CardOf(general),
         _ => new(),
     };

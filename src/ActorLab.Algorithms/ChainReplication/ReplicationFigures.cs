@@ -71,8 +71,15 @@ internal static class ReplicationFigures
     private static ActorCard? CardOf(object state) => state switch
     {
         ChainServerState { Disk.Copy.Contents: var copy } server =>
-            new(("value", Cards.OrNothing(copy.Value)), ("version", $"{copy.Version}")) { Status = server.Duty },
-        ChainMasterState { Disk.Chain: var chain } => new(("chain", string.Join(" → ", chain.Servers)), ("epoch", $"{chain.Epoch}")),
+            new(("value", Cards.OrNothing(copy.Value)), ("version", $"{copy.Version}"))
+            {
+                Status = server.Duty,
+                Face = Cards.FaceOf(copy.Value),
+            },
+        ChainMasterState { Disk.Chain: var chain } => new(("chain", string.Join(" → ", chain.Servers)), ("epoch", $"{chain.Epoch}"))
+        {
+            Shape = ActorShape.Square,
+        },
         _ => null,
     };
 

@@ -122,8 +122,11 @@ internal static class SnapshotFigures
         IHasAccount { Account: var account } when account.Parts.Values.OrderBy(part => !part.IsComplete).LastOrDefault() is { } part => new(
             ("balance", $"${account.Balance}"),
             ("recorded", new($"${part.State}", Ink.Purple)),
-            ("in channels", new($"${part.Channels.Values.Sum(amounts => amounts.Sum())}", Ink.Purple))),
-        IHasAccount { Account: var account } => new(("balance", $"${account.Balance}")),
+            ("in channels", new($"${part.Channels.Values.Sum(amounts => amounts.Sum())}", Ink.Purple)))
+            {
+                Face = new($"${account.Balance}", Ink.Purple),
+            },
+        IHasAccount { Account: var account } => new(("balance", $"${account.Balance}")) { Face = $"${account.Balance}" },
         _ => null,
     };
 

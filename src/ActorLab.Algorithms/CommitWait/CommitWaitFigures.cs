@@ -9,6 +9,12 @@ internal static class CommitWaitFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = state => state is CommitterState committer
+            ? Cards.OfFacts(FactsOf(state)) with
+            {
+                Queue = [.. committer.Waiting.Select(commit => new Box(ClockText.Moment(commit.Timestamp), Ink.Warn))],
+            }
+            : null,
         Figures = Draw,
     };
 

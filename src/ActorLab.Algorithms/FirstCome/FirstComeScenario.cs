@@ -33,7 +33,7 @@ public static class FirstComeScenario
         return new Scenario
         {
             Name = "first-come",
-            Illustration = new() { Facts = FactsOf, Card = ConsensusCards.Of },
+            Illustration = new() { Facts = FactsOf, Card = ConsensusCards.Of, ShowsOutcomes = true },
             Placements = processes.Select(at => new Placement(at, RoleBinding.Of(process(processes, options.Inputs)))).ToSeq(),
             Properties = ConsensusProperties.All,
             ValidEnd = ValidEnds.Fulfilling(ConsensusProperties.All),

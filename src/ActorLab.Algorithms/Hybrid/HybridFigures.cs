@@ -39,7 +39,7 @@ internal static class HybridFigures
 
     private static ActorCard? CardOf(object state) => state switch
     {
-        HybridState process => new(("clock", $"{process.Disk.Clock}")),
+        HybridState process => new(("clock", $"{process.Disk.Clock}")) { Face = $"{process.Disk.Clock}" },
         _ => null,
     };
 

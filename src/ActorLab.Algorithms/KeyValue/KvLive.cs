@@ -8,6 +8,8 @@ internal static class KvLive
     /// <summary>The load moves on to a new key after this many commands, which keeps each search for a linearization short.</summary>
     private const int CommandsPerKey = 100;
 
+    private const int MaxWord = 7;
+
     public static LiveForm Form { get; } = new()
     {
         Describe = Describe,
@@ -43,6 +45,13 @@ internal static class KvLive
     };
 
     private static string Short(string text) => SafeText.Shorten(text, 48);
+
+    /// <summary>A command for a cell of a log: the value that it puts, or else its verb.</summary>
+    internal static string WordFor(LogCommand command) => command switch
+    {
+        LogCommand.Operation { Command: KvCommand.Put put } => SafeText.Shorten(put.Value, MaxWord),
+        _ => SafeText.Shorten(Brief(command).Split(' ')[0], MaxWord),
+    };
 
     /// <summary>A command for a box in a figure.</summary>
     internal static string Brief(LogCommand command) =>

@@ -117,7 +117,10 @@ internal static class KingFigures
     private static ActorCard? CardOf(object state) => state switch
     {
         MemberState<KingState> { Process: { } process } => CardOf(process),
-        KingState process => new(("value", Cards.OrNothing(process.X)), ("heard", Cards.List(process.Heard.Values.OfType<int>()))),
+        KingState process => new(("value", Cards.OrNothing(process.X)), ("heard", Cards.List(process.Heard.Values.OfType<int>())))
+        {
+            Face = Cards.FaceOf(process.X),
+        },
         _ => null,
     };
 

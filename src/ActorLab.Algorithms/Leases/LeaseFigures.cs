@@ -42,12 +42,30 @@ internal static class LeaseFigures
     private static ActorCard? CardOf(object state) => state switch
     {
         FileState { Disk.Content: var content } =>
-            new(("writer", Cards.OrNothing(content?.Writer)), ("token", Cards.OrNothing(content?.Write.Token))),
+            new(("writer", Cards.OrNothing(content?.Writer)), ("token", Cards.OrNothing(content?.Write.Token)))
+            {
+                Shape = ActorShape.Cylinder,
+                Face = content is null ? "" : new Box($"token {content.Write.Token}", InkOf(content.Write.Token)),
+            },
         SingleStoreState store => CardOf(store.Disk),
-        LockClientState client => CardOf(client.Known),
-        LockRecord record => new(("holder", Cards.OrNothing(record.Holder)), ("token", $"{record.Token}")),
+        LockClientState { Known: var known } => CardOf(known)! with
+        {
+            Shape = ActorShape.Disc,
+            Face = FaceOf(known) with { IsDashed = true },
+        },
+        LockRecord record => new(("holder", Cards.OrNothing(record.Holder)), ("token", $"{record.Token}"))
+        {
+            Shape = ActorShape.Square,
+            Face = FaceOf(record),
+        },
         _ => null,
     };
+
+    /// <summary>A token has one colour, so a former holder stands out.</summary>
+    private static Box FaceOf(LockRecord record) =>
+        record.Holder is { } holder ? new Box($"{holder}: token {record.Token}", InkOf(record.Token)) : new Box("free");
+
+    private static Ink InkOf(long token) => Cards.InkOf($"token {token}");
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

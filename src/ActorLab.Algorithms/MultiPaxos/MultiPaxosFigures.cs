@@ -1,5 +1,6 @@
 using ActorLab.Algorithms.Consensus;
 using ActorLab.Algorithms.KeyValue;
+using ActorLab.Algorithms.Paxos;
 using ActorLab.Core;
 using ActorLab.Core.Figures;
 using static ActorLab.Algorithms.MultiPaxos.MultiPaxosMessage;
@@ -76,11 +77,25 @@ internal static class MultiPaxosFigures
 
     private static ActorCard? CardOf(object state) => state switch
     {
-        LeaderState leader => new(("ballot", Cards.OrNothing(leader.Highest)), ("leader", Cards.OrNothing(leader.LeaderId))),
-        AcceptorState { Disk: var disk } => new(("promised", Cards.OrNothing(disk.Promised)), ("votes", $"{disk.Votes.Count}")),
-        LearnerState learner => new(("executed", $"{learner.Executed}")),
+        LeaderState leader => new(("ballot", Cards.OrNothing(leader.Highest)), ("leader", Cards.OrNothing(leader.LeaderId)))
+        {
+            Shape = ActorShape.Square,
+            Face = FaceOf(leader.Highest, isFilled: false),
+        },
+        AcceptorState { Disk: var disk } => new(("promised", Cards.OrNothing(disk.Promised)), ("votes", $"{disk.Votes.Count}"))
+        {
+            Face = FaceOf(disk.Promised, isFilled: true),
+        },
+        LearnerState learner => new(("executed", $"{learner.Executed}"))
+        {
+            Shape = ActorShape.Cylinder,
+            Face = learner.Executed == 0 ? "" : $"slot {learner.Executed}",
+        },
         _ => null,
     };
+
+    private static Box FaceOf(Ballot? ballot, bool isFilled) =>
+        ballot is { } known ? new Box($"ballot {known.Round}", Cards.InkOf($"{known}"), IsDashed: !isFilled) : new Box("");
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

@@ -13,7 +13,12 @@ internal static class MutexFigures
     {
         Facts = FactsOf,
         Card = state => state is MutexState { Disk: var disk }
-            ? new(FieldsOf(disk)) { Status = disk.Phase == Phase.Inside ? new("inside", Ink.Purple) : null }
+            ? new(FieldsOf(disk))
+            {
+                Status = disk.Phase == Phase.Inside ? new("inside", Ink.Purple) : null,
+                Face = FaceOf(disk),
+                Queue = QueueOf(disk),
+            }
             : null,
         Groups = MaekawaLocks,
         Figures = run => [Waits(run), Clocks(run)],
@@ -40,6 +45,23 @@ internal static class MutexFigures
     private static Seq<(string, Box)> FieldsOf(MutexDisk disk) => disk.Requests is LamportDatabase known
         ? [("clock", $"{known.Clock}"), ("queue", Cards.List(LamportQueue.Of(known)))]
         : [("request", Cards.OrNothing(disk.Phase == Phase.Outside ? null : disk.Requests.Number()))];
+
+    /// <summary>A process is outlined while it waits, and filled while it is inside.</summary>
+    private static Box FaceOf(MutexDisk disk)
+    {
+        var text = disk switch
+        {
+            { Requests: LamportDatabase known } => $"clock {known.Clock}",
+            { Phase: Phase.Outside } => "",
+            _ => $"no. {disk.Requests.Number()}",
+        };
+        return new Box(text, disk.Phase == Phase.Outside ? Ink.Plain : Ink.Purple, IsDashed: disk.Phase != Phase.Inside);
+    }
+
+    /// <summary>Lamport's queue of all requests. In the other algorithms, the nodes whose requests wait for this one.</summary>
+    private static Seq<Box> QueueOf(MutexDisk disk) => disk.Requests is LamportDatabase known
+        ? [.. LamportQueue.Of(known).Select(request => new Box($"{request.Node} at {request.Time}", Ink.Purple))]
+        : [.. disk.Requests.Defers().Select(node => new Box($"{node}", Ink.Purple))];
 
     private static Graph Waits(RunSoFar run)
     {

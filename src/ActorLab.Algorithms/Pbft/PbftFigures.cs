@@ -104,7 +104,11 @@ internal static class PbftFigures
 
     private static ActorCard? CardOf(object state) => state switch
     {
-        ReplicaState replica => new(("view", $"{replica.View}"), ("executed", $"{replica.Executed}")) { Row = "log" },
+        ReplicaState replica => new(("view", $"{replica.View}"), ("executed", $"{replica.Executed}"))
+        {
+            Face = $"view {replica.View}",
+            Row = "log",
+        },
         _ => null,
     };
 

@@ -79,8 +79,11 @@ internal static class PairFigures
 
     private static ActorCard? CardOf(object state) => state switch
     {
-        PairState { Disk: var disk } => new(("value", Cards.OrNothing(disk.Copy.Contents.Value)), ("view", $"{disk.View.Number}")),
-        ArbiterState { Disk: var view } => new(("view", $"{view.Number}"), ("primary", $"{view.Primary}")),
+        PairState { Disk: var disk } => new(("value", Cards.OrNothing(disk.Copy.Contents.Value)), ("view", $"{disk.View.Number}"))
+        {
+            Face = Cards.FaceOf(disk.Copy.Contents.Value),
+        },
+        ArbiterState { Disk: var view } => new(("view", $"{view.Number}"), ("primary", $"{view.Primary}")) { Shape = ActorShape.Square },
         _ => null,
     };
 

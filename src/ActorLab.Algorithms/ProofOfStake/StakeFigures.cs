@@ -59,7 +59,12 @@ internal static class StakeFigures
     private static ActorCard? CardOf(object state) => state switch
     {
         ValidatorState validator =>
-            new(("height", $"{validator.Tree.Head.Height}"), ("justified", $"epoch {validator.Registry.Justified.Epoch}")),
+            new(("height", $"{validator.Tree.Head.Height}"), ("justified", $"epoch {validator.Registry.Justified.Epoch}"))
+            {
+                Face = validator.Tree.Head is { Height: > 0 } head
+                    ? new Box($"#{head.Height}", Cards.InkOf($"{head.Value.Block.Proposer}"))
+                    : new Box("genesis"),
+            },
         _ => null,
     };
 

@@ -11,6 +11,7 @@ internal static class ChainFigures
     {
         Facts = FactsOf,
         Card = CardOf,
+        Layout = StageLayout.Rows,
         Figures = run => [BlockFigure.Of<MinerState, Block>(run, BranchRule.Text, state => state.Tree, BoxOf)],
         Label = message => message switch
         {
@@ -25,15 +26,22 @@ internal static class ChainFigures
     private static Box BoxOf(MinerState state, TreeNode<Block> block)
     {
         var payments = block.Value.Payments.IsEmpty ? "" : $"\n{Counted.Of(block.Value.Payments.Count, "payment")}";
-        return new Box($"#{block.Height} mined\nby {block.Value.Coinbase.Miner}{payments}", Ink.Blue);
+        return new Box($"#{block.Height} mined\nby {block.Value.Coinbase.Miner}{payments}", InkOf(block.Value));
     }
+
+    /// <summary>A block has the colour of its miner, and a miner that of its newest block, so a fork shows as two colours.</summary>
+    private static Ink InkOf(Block block) => Cards.InkOf($"{block.Coinbase.Miner}");
 
     private static ActorCard? CardOf(object state) => state switch
     {
         MinerState { Tree.Head: var head } miner => new(
             ("head", Cards.OrNothing(head.Height == 0 ? null : $"{head.Hash.Hex[..2]}..{head.Hash}")),
             ("mempool", Cards.OrNothing(InWords(miner.Mempool.Payments))),
-            ("ledger", Cards.List(ChainRules.Users.Select(user => $"{user} {miner.Chain.BalanceOf(user)}")))),
+            ("ledger", Cards.List(ChainRules.Users.Select(user => $"{user} {miner.Chain.BalanceOf(user)}"))))
+            {
+                Face = head.Height == 0 ? "genesis" : new Box($"#{head.Height}", InkOf(head.Value)),
+                Row = Forks.RowName,
+            },
         _ => null,
     };
 

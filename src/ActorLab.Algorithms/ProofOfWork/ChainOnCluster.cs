@@ -76,7 +76,10 @@ internal static class ChainOnCluster
     [
         Forks.Row(state.Tree, node => new StateCell(
             node.Value.Coinbase.Miner + (node.Value.Payments.IsEmpty ? "" : $"+{node.Value.Payments.Count}"), node.Value.Coinbase.Miner.LastOrDefault(),
-            IsPending: !state.Tree.Follows(node.Hash) || state.Tree.Best.Count - node.Height < Settled, $"{node.Value}")),
+            IsPending: !state.Tree.Follows(node.Hash) || state.Tree.Best.Count - node.Height < Settled, $"{node.Value}")
+        {
+            Label = node.Height == 0 ? "genesis" : $"#{node.Height}\nby {node.Value.Coinbase.Miner}",
+        }),
         new("balances", [.. ChainRules.Users.Select(user => new StateCell($"{user} {state.Chain.BalanceOf(user)}"))])
         {
             ShouldAgree = true,

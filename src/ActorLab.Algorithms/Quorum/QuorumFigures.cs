@@ -92,8 +92,8 @@ internal static class QuorumFigures
     private static ActorCard? CardOf(object state) => state switch
     {
         ReplicaState { Disk: var disk } when disk.RowOf(disk.LastKey).Copy is { Value: { } value } copy =>
-            new(("holds", $"{disk.LastKey} = {value}"), ("version", $"{copy.Version}")),
-        ReplicaState { Disk.Rows.IsEmpty: true } => new(("holds", new("nothing", Ink.Dim))),
+            new(("holds", $"{disk.LastKey} = {value}"), ("version", $"{copy.Version}")) { Face = Cards.FaceOf(value) },
+        ReplicaState { Disk.Rows.IsEmpty: true } => new(("holds", new("nothing", Ink.Dim))) { Face = "" },
         _ => null,
     };
 

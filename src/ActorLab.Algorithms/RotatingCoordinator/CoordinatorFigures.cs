@@ -33,7 +33,10 @@ internal static class CoordinatorFigures
             ("round", Cards.OrNothing(process.Round == 0 ? null : process.Round)),
             ("estimate", Cards.OrNothing(process.Estimate)),
             ("heard", Cards.List(process.Heard.Find(process.Round).Values.Select(ConsensusFigures.TextOf))),
-            ("decided", Cards.OrNothing(process.Disk.Decided))),
+            ("decided", Cards.OrNothing(process.Disk.Decided)))
+        {
+            Face = ConsensusCards.FaceOf(process.Estimate, process.Disk.Decided),
+        },
         _ => null,
     };
 

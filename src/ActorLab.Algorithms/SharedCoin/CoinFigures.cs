@@ -12,6 +12,9 @@ internal static class CoinFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = state => state is TosserState tosser
+            ? Cards.OfFacts(FactsOf(state)) with { Face = Cards.FaceOf(tosser.Toss?.Side) }
+            : null,
         Figures = run => [Draw(run)],
         Label = message => MeetingForm.LabelOf<CoinMessage>(message, LabelOf),
     };

@@ -49,14 +49,19 @@ internal static class PaxosAttempts
 
     private static ActorCard? CardOf(object state) => state switch
     {
-        ProposerState proposer => CardOf("wants", proposer.Value) with { Status = proposer.Value is null ? "idle" : "has proposed" },
+        ProposerState proposer => CardOf("wants", proposer.Value) with
+        {
+            Status = proposer.Value is null ? "idle" : "has proposed",
+            Shape = ActorShape.Square,
+            Face = Cards.FaceOf(proposer.Value, isFinal: false),
+        },
         AcceptorState acceptor => CardOf("accepted", acceptor.Disk.Accepted?.Value),
-        LearnerState learner => CardOf("learned", learner.Learned),
+        LearnerState learner => CardOf("learned", learner.Learned) with { Shape = ActorShape.Cylinder },
         _ => null,
     };
 
     private static ActorCard CardOf(string field, string? value) =>
-        new((field, value is null ? Cards.OrNothing(null) : new Box(value, PaxosCards.InkOf(value))));
+        new((field, value is null ? Cards.OrNothing(null) : new Box(value, Cards.InkOf(value)))) { Face = Cards.FaceOf(value) };
 
     private sealed class HastyProposer(Seq<Address> acceptors) : IRole<ProposerState, ProposerDisk, PaxosMessage>
     {

@@ -64,7 +64,7 @@ internal static class PaxosFigures
                 return new Box($"{text}\nnot the chosen value", Ink.Bad);
             }
 
-            return accepted is [var first, ..] ? new Box(text, PaxosCards.InkOf(first)) : new Box(text, IsDashed: true);
+            return accepted is [var first, ..] ? new Box(text, Cards.InkOf(first)) : new Box(text, IsDashed: true);
         }
 
         Box OutcomeOf(Ballot ballot) => new(

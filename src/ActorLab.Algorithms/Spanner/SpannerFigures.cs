@@ -18,6 +18,8 @@ internal static class SpannerFigures
         Card = CardOf,
         Layout = StageLayout.Columns,
         Roles = ["gateway"],
+        Groups = Ranges,
+        Arrows = Transactions,
         Figures = run => [Groups(run), Commit(run)],
         Label = LabelOf,
         IsPlumbing = message => message is FindLeader or Ticket or ChooseTimestamp or RaftMessage.Persisted
@@ -149,10 +151,60 @@ internal static class SpannerFigures
 
     private static ActorCard? CardOf(object state) => state switch
     {
-        ReplicaState { Raft: var raft } =>
-            RaftFigures.Illustration.Card(raft)! with { Fields = [("committed", $"{raft.CommitIndex}")], Row = null },
+        ReplicaState { Raft: var raft } replica => RaftFigures.Illustration.Card(raft)! with
+        {
+            Fields = [("committed", $"{raft.CommitIndex}")],
+            Row = null,
+            Face = replica.Leader?.Tablet is { } tablet ? FaceOf(tablet.Replicated, tablet.State) : "",
+        },
+        GatewayState => new() { Shape = ActorShape.Square },
         _ => null,
     };
+
+    /// <summary>The furthest that an open transaction has come in this group. Only its commit wait is not in the log.</summary>
+    private static Box FaceOf(Tablet tablet, TabletState? running) => tablet switch
+    {
+        _ when running?.Coordinator.Sessions.Values.Any(IsInCommitWait) == true => new Box("commit wait", Ink.Purple, IsDashed: true),
+        { Coordinator.Stamps.IsEmpty: false } => new Box("Commit", Ink.Purple),
+        { Range.Prepared.IsEmpty: false } => new Box("voted Yes", Ink.Warn),
+        { Range.Locks: { IsEmpty: false } locks } => new Box($"locks {SafeText.Shorten(locks.Keys.First(), 6)}", Ink.Warn, IsDashed: true),
+        _ => "",
+    };
+
+    private static bool IsInCommitWait(Session session) => session is { Stamps: not null, Call.Parts.IsEmpty: true };
+
+    /// <summary>From the leader of the group that coordinates a transaction to the leader of each other group that has its locks.</summary>
+    private static IEnumerable<Arrow> Transactions(RunSoFar run)
+    {
+        var leaders = (
+            from replicas in run.All<ReplicaState>().GroupBy(one => one.Node, one => one.State)
+            where run.IsUp(replicas.Key)
+            from replica in replicas.Select((state, place) => (Group: Layout.NameOf(place), state.Leader))
+            where replica.Leader?.Tablet is not null
+            orderby replica.Leader!.Term descending
+            select (replica.Group, Address: $"{replicas.Key}/{replica.Group}", replica.Leader!.Tablet!.Replicated))
+            .DistinctBy(leader => leader.Group).ToList();
+        return from participant in leaders
+               from transaction in participant.Replicated.Range.Locks.Values.Select(held => held.Holder).Distinct()
+               from coordinator in leaders
+               where coordinator.Group == transaction.Coordinator.Name && coordinator.Group != participant.Group
+               select new Arrow(coordinator.Address, participant.Address, new Box("one transaction", Ink.Warn));
+    }
+
+    /// <summary>The replicas of each group, with the keys that its leader's map gives it.</summary>
+    private static IEnumerable<ActorGroup> Ranges(RunSoFar run)
+    {
+        var nodes = run.All<ReplicaState>().GroupBy(one => one.Node, one => one.State).ToList();
+        for (var place = 0; place < nodes.Select(node => node.Count()).DefaultIfEmpty().Min(); place++)
+        {
+            var group = Layout.NameOf(place);
+            var leader = nodes.Select(node => node.ElementAt(place).Leader).MaxBy(known => known?.Term);
+            if (leader?.Tablet?.Replicated.Map.KeysOf(group) is { } keys)
+            {
+                yield return new(new($"keys {keys}", Ink.Dim), group, [.. nodes.Select(node => node.Key)]);
+            }
+        }
+    }
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

@@ -28,6 +28,9 @@ internal static class WebFigures
             .. balancer.Open.Values.Select(open => ("waits for", new Box($"{open.Server}", Ink.Blue))),
             .. balancer.Silent.Select(node => ("avoids", new Box($"{node}", Ink.Warn))),
         ])
+        {
+            Shape = ActorShape.Square,
+        }
         : null;
 
     private static Grid Requests(RunSoFar run)

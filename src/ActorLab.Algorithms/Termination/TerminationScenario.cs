@@ -1,5 +1,6 @@
 using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Core;
+using ActorLab.Core.Figures;
 using static ActorLab.Algorithms.Termination.WorkCommand;
 
 namespace ActorLab.Algorithms.Termination;
@@ -76,7 +77,7 @@ public static class TerminationScenario
         return new Scenario
         {
             Name = Name,
-            Illustration = new() { Facts = FactsOf },
+            Illustration = new() { Facts = FactsOf, Card = CardOf },
             Placements = nodes.Select((node, i) => new Placement(Account.At(node), RoleBinding.Of(process(
                 new AccountOptions(i == 0 ? tasks : 0, nodes.Remove(node), nodes.Remove(node), nodes))))).ToSeq(),
             Operations = Operations,
@@ -112,6 +113,10 @@ public static class TerminationScenario
             ? Highlight.Decision($"the work is done, says {found}")
             : SnapshotScenario.CutIn(turn);
     }
+
+    private static ActorCard? CardOf(object state) => state is WorkerState { Disk.Account.Balance: var tasks }
+        ? Cards.OfFacts(FactsOf(state)) with { Face = tasks == 0 ? new Box("") : new Box(Counted.Of(tasks, "task"), Ink.Orange) }
+        : null;
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

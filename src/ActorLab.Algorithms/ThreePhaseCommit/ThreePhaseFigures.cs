@@ -70,7 +70,15 @@ internal static class ThreePhaseFigures
         SiteState { Disk: var disk } site => new(
             ("undecided", Cards.List(disk.Open.Keys)),
             ("prepared", Cards.List(disk.Prepared)),
-            ("waits for", Cards.List(site.Rounds.Values.SelectMany(round => round.Missing).Distinct()))),
+            ("waits for", Cards.List(site.Rounds.Values.SelectMany(round => round.Missing).Distinct())))
+        {
+            Face = disk switch
+            {
+                { Open.IsEmpty: true } => new Box(""),
+                _ when disk.Open.Keys.All(disk.Prepared.Contains) => new Box("prepared", Ink.Blue, IsDashed: true),
+                _ => new Box("in doubt", Ink.Warn, IsDashed: true),
+            },
+        },
         _ => null,
     };
 

@@ -11,6 +11,7 @@ internal static class TwoGeneralsFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = state => state is GeneralState general ? Cards.OfFacts(FactsOf(state)) with { Face = FaceOf(general.Disk) } : null,
         Figures = run => [Messengers(run)],
         Label = message => message switch
         {
@@ -66,6 +67,13 @@ internal static class TwoGeneralsFigures
             ? $"{Rule} {camps.Attacker} attacks alone: he would have seen the same if {Camps.NameOf(camps.Arrived + 1)} had arrived."
             : $"{Rule} The sender of the last one never learns whether it arrived.";
     }
+
+    private static Box FaceOf(Battle battle) => battle.Attacks switch
+    {
+        true => new Box("attack", Ink.Orange),
+        false => new Box("stay", Ink.Blue),
+        null => new Box(""),
+    };
 
     private static IEnumerable<string?> FactsOf(object state) => state switch
     {

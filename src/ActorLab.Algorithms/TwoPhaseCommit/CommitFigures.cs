@@ -87,15 +87,24 @@ internal static class CommitFigures
     {
         CoordinatorState coordinator => WithoutEmptyFields(
             ("voting", string.Join(", ", coordinator.Open.Keys)),
-            ("commits", string.Join(", ", coordinator.Disk.Committed.Keys))),
+            ("commits", string.Join(", ", coordinator.Disk.Committed.Keys))) with
+        {
+            Shape = ActorShape.Square,
+        },
         ParticipantState { Log: var log } => WithoutEmptyFields(
         [
             .. state is ParticipantState<ParticipantDisk> bank ? MoneyOf(bank.Disk) : [],
             ("in doubt", string.Join(", ", log.InDoubt.Select(open => open.Key))),
             .. log.Decided.TakeLast(1).Select(last => ("decided", $"{last.Value} {last.Key}")),
-        ]),
+        ]) with
+        {
+            Face = log.InDoubt.Any() ? new Box("in doubt", Ink.Warn, IsDashed: true)
+                : log.Decided.TakeLast(1).Select(last => FaceOf(last.Value)).FirstOrDefault() ?? "",
+        },
         _ => null,
     };
+
+    private static Box FaceOf(Decision decision) => new($"{decision}", decision == Decision.Commit ? Ink.Blue : Ink.Pink);
 
     /// <summary>The sums over a participant's accounts.</summary>
     private static Seq<(string, string)> MoneyOf(ParticipantDisk disk) =>

@@ -49,7 +49,10 @@ public static class WaitForAllScenario
         WaiterState waiter => new(
             ("input", Cards.OrNothing(waiter.Disk.Input)),
             ("heard", Cards.List(waiter.Heard.Values)),
-            ("decided", Cards.OrNothing(waiter.Disk.Decided))),
+            ("decided", Cards.OrNothing(waiter.Disk.Decided)))
+        {
+            Face = ConsensusCards.FaceOf(waiter.Disk.Input, waiter.Disk.Decided),
+        },
         _ => null,
     };
 

@@ -23,6 +23,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
     private EditorRequests? _editor;
     private LessonDesk? _lessons;
     private RunFrames? _frames;
+    private Outcomes? _outcomes;
 
     /// <summary>False in the first download, so that the trimmer leaves out lessons, specs and the compiler.</summary>
     [FeatureSwitchDefinition(WholeFeature)]
@@ -173,7 +174,9 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
 
     private Frame Show(AlgorithmSet algorithms, Run run, string? trouble)
     {
-        var frames = new RunFrames(run);
+        _outcomes?.Forget();
+        _outcomes = run.Subject.Scenario is { Illustration.ShowsOutcomes: true } ? new Outcomes(algorithms, run) : null;
+        var frames = new RunFrames(run, _outcomes);
         var frame = frames.Now(drawsFigures: true) with { About = Descriptions.Of(algorithms, run), Trouble = trouble };
         _frames = frames;
         return frame;

@@ -126,7 +126,11 @@ public static class RaceScenario
     private static ActorCard? CardOf(object state) => state switch
     {
         RacerState racer when racer.Races.Values.LastOrDefault() is { } lane =>
-            new(("blocks in its chain", $"{lane.Miner.Tree.Head.Height}"), ("kept secret", $"{lane.Secret.Withheld.Count}")),
+            new(("blocks in its chain", $"{lane.Miner.Tree.Head.Height}"), ("kept secret", $"{lane.Secret.Withheld.Count}"))
+            {
+                Face = new Box($"#{lane.Miner.Tree.Head.Height}", lane.Secret.Withheld.IsEmpty ? Ink.Blue : Ink.Pink),
+                Queue = [.. lane.Secret.Withheld.Select(block => new Box($"#{block.Height}", Ink.Pink))],
+            },
         RacerState { Last: { Attack: DoubleSpend } last } => new(("the payment", last.IsReversed ? "is undone" : "stands")),
         RacerState { Last: { } last } => new(("its blocks", $"{last.Won} of {last.Height}")),
         _ => new(),

@@ -130,6 +130,8 @@ internal static class RaftFigures
             ("term", $"{term}"), ("voted", Cards.OrNothing(server.Disk.VotedFor)), ("commit", $"{server.CommitIndex}"))
         {
             Status = new(RaftOnCluster.WordFor(server.Role), server.Role == ServerRole.Leader ? Box.InkOf(term) : Ink.Plain),
+            Face = new($"term {term}", term == 0 ? Ink.Plain : Box.InkOf(term), IsDashed: server.Role != ServerRole.Leader),
+            IsLeader = server.Role == ServerRole.Leader,
             Row = "log",
         },
         _ => null,

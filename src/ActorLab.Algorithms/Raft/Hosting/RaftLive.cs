@@ -37,7 +37,10 @@ internal static class RaftLive
     {
         var log = server.Log;
         var row = StateRow.Tail("log", log.SnapshotIndex + 1, log.LastIndex, index =>
-            new StateCell($"{log[index].Term}", log[index].Term, index > server.CommitIndex, KvLive.Describe(log[index].Command)));
+            new StateCell($"{log[index].Term}", log[index].Term, index > server.CommitIndex, KvLive.Describe(log[index].Command))
+            {
+                Label = $"{KvLive.WordFor(log[index].Command)}\nterm {log[index].Term}",
+            });
         return row with { Note = $"term {server.CurrentTerm}, commit {server.CommitIndex}" };
     }
 }

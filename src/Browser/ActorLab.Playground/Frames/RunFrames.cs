@@ -4,7 +4,9 @@ using ActorLab.Checking;
 namespace ActorLab.Playground;
 
 /// <summary>Makes the frames of one run: what a lab would send, and also its branches and what can happen next.</summary>
-internal sealed class RunFrames(Run run)
+/// <param name="run">The run.</param>
+/// <param name="outcomes">Null in a lesson, where they would answer its questions.</param>
+internal sealed class RunFrames(Run run, Outcomes? outcomes = null)
 {
     private const int MaxOffers = 300;
     private const int MaxLinesBack = 20;
@@ -23,7 +25,7 @@ internal sealed class RunFrames(Run run)
             scene.Cuts.IsEmpty ? [] : [.. scene.Cuts.Select(link => link.ToString())],
             scene.Rules.IsEmpty ? [] : [.. scene.Rules.Select(rule => new RuleFrame(rule.Id, $"{rule}"))])
         {
-            Scenarios = [_scenes.Now(drawsFigures)],
+            Scenarios = [_scenes.Now(drawsFigures, outcomes?.Now())],
             Events = _events.UpTo(run.Branch[^1]),
             Play = PlayAt(run.Now),
         };

@@ -24,7 +24,7 @@ internal sealed class SceneFrames(Run run)
     private ClusterForm PlainForm =>
         field ??= _subject.Form with { Live = new LiveForm { IsTraitor = _subject.Form.Live.IsTraitor }, Inspectors = default };
 
-    public ScenarioFrame Now(bool drawsFigures)
+    public ScenarioFrame Now(bool drawsFigures, OutcomeFrame[]? outcomes = null)
     {
         var scene = run.Now.Scene;
         foreach (var part in _parts)
@@ -41,7 +41,7 @@ internal sealed class SceneFrames(Run run)
             [.. scene.Standings.Value.Select(standing => VerdictOf(standing, scene.Time))])
         {
             Traits = _traits,
-            Stage = _stage is null ? null : _stage with { Groups = Staging.GroupsOf(_subject.Scenario!.Illustration, soFar) },
+            Stage = _stage is null ? null : Staging.At(_stage, _subject.Scenario!.Illustration, soFar) with { Outcomes = outcomes },
             Figures = drawsFigures ? FiguresOf(scene, soFar) : null,
             Time = new TimeFrame(
                 scene.Time, [.. scene.Flights.Take(MaxFlights).Select(flight => flight.Frame ??= FlightOf(flight))],

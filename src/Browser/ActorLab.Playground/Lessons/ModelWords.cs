@@ -64,7 +64,7 @@ internal static class ModelWords
             facts.Add($"{tally.What} {tally.Has} of {tally.Needs}");
         }
 
-        if (part.Rows.FirstOrDefault(row => row.Name == actor.Row) is { } log)
+        if (part.Rows.FirstOrDefault(row => row.Name == actor.Row) is { } log && log.Cells.All(cell => cell.Place is null))
         {
             facts.Add($"log [{string.Join(' ', log.Cells.Select(cell => cell.IsPending ? $"{cell.Text}?" : cell.Text))}]");
         }

@@ -28,7 +28,7 @@
  *   millis: number}} LoggedOperation
  * @typedef {{from: number, to: number, counts: CountsFrame}} PeriodFrame
  * @typedef {{messages: string[], setting?: Cell, keepsRealTime?: string, hasHighlights: boolean, loadDelay: number}} ScenarioTraits
- * @typedef {{layout: string, roles: string[], groups: GroupFrame[]}} StageFrame
+ * @typedef {{layout: string, roles: string[], groups: GroupFrame[], arrows?: ArrowFrame[], outcomes?: OutcomeFrame[]}} StageFrame
  * @typedef {{now: number, flights: FlightFrame[], timers: TimerFrame[], steps: StepFrame[], slow?: number, until?: string,
  *   lastStep?: number}} TimeFrame
  * @typedef {{name: string, value: string, hasChanged: boolean}} VariableFrame
@@ -38,22 +38,26 @@
  * @typedef {{name: string, summary: string, usual: number, min: number, max: number, isSwitch: boolean}} SettingFrame
  * @typedef {{name: string, commands: CommandFrame[]}} PaletteFrame
  * @typedef {{name: string, cells: StateCell[], first?: number, note?: string, shouldAgree: boolean}} RowFrame
- * @typedef {{role: string, status?: string, ink: string, isTraitor: boolean, fields: FieldFrame[], row?: string,
- *   tally?: LiveTally}} ActorFrame
+ * @typedef {{role: string, status?: string, ink: string, isTraitor: boolean, fields: FieldFrame[], row?: string, tally?: LiveTally,
+ *   shape?: string, face?: FaceFrame, isLeader?: boolean, queue?: QueueFrame}} ActorFrame
  * @typedef {{to: string, name: string, isLost: boolean, age: number, isLie: boolean, fromRole?: string, toRole?: string}} SampleFrame
  * @typedef {{kind: "election" | "decision" | "cut", text: string}} Highlight
  * @typedef {{what: string, has: number, needs: number}} LiveTally
  * @typedef {{answered: number, refused: number, unknown: number, millis: number, maxMillis: number}} CountsFrame
  * @typedef {{text: string, tone: "plain" | "good" | "bad" | "warn" | "dim" | "strong", value?: number | boolean}} Cell
  * @typedef {{label: string, ink: string, members: string[]}} GroupFrame
+ * @typedef {{from: string, to: string, label: string, ink: string}} ArrowFrame
+ * @typedef {{value: string, standing: "decided" | "possible" | "notRuledOut" | "ruledOut"}} OutcomeFrame
  * @typedef {{id: number, message: MessageFrame, left: number, due?: number, from?: NodeId, to?: NodeId, isOnLink?: boolean,
  *   isLost?: boolean, waitsForDisk: boolean, commands?: string[]}} FlightFrame
  * @typedef {{role: string, name: string, due: number, length: number}} TimerFrame
  * @typedef {{number: number, at: number, turn: ToldTurn, label?: string}} StepFrame
  * @typedef {{role: string, what: string, why: string, sends: string, highlight?: Highlight, isAsked: boolean, answers: boolean,
- *   kinds: string[]}} ToldTurn
+ *   isLocal: boolean, kinds: string[]}} ToldTurn
  * @typedef {{name: string, description: string, example?: string, parameters: ParameterFrame[]}} CommandFrame
- * @typedef {{text: string, group?: number, isPending: boolean, detail?: string, place?: TreePlace}} StateCell
+ * @typedef {{text: string, group?: number, isPending: boolean, detail?: string, place?: TreePlace, label?: string}} StateCell
+ * @typedef {{text: string, ink: string, isHollow: boolean}} FaceFrame
+ * @typedef {{items: FieldFrame[], length: number}} QueueFrame
  * @typedef {{key: SenderFrame, to: string, name: string, label?: string, text: string, isLie: boolean, lostTo?: string, delay?: number,
  *   overtakes?: boolean}} MessageFrame
  * @typedef {{name: string}} NodeId

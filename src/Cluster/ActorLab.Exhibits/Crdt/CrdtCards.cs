@@ -14,7 +14,7 @@ internal sealed class CrdtCards(CrdtType type, bool showsBookkeeping = true)
         return CrdtFigures.Illustration with
         {
             Card = cards.CardOf,
-            Layout = given["replicas"] == 2 ? StageLayout.Rows : StageLayout.Automatic,
+            Layout = given["replicas"] == 2 ? StageLayout.Rows : StageLayout.Ring,
             Label = cards.LabelOf,
         };
     }
@@ -30,7 +30,13 @@ internal sealed class CrdtCards(CrdtType type, bool showsBookkeeping = true)
 
         var fields = DetailsOf(replica)
             ?? [("set", $"{replica.SetValue}"), ("counter", $"{replica.CounterValue}"), ("register", replica.Register?.Value ?? "")];
-        return new([.. fields.Select(field => (field.Name, new Box(field.Text == "" ? "–" : field.Text))), ("updates seen", $"{updates}")]);
+        return new([.. fields.Select(field => (field.Name, new Box(field.Text == "" ? "–" : field.Text))), ("updates seen", $"{updates}")])
+        {
+            // Replicas that have converged get one colour.
+            Face = DetailsOf(replica) is [var (_, value), ..]
+                ? new Box(value, updates == 0 ? Ink.Plain : Box.InkOf(value.Sum(letter => letter)))
+                : null,
+        };
     }
 
     public string? LabelOf(object message) => message switch
@@ -38,6 +44,7 @@ internal sealed class CrdtCards(CrdtType type, bool showsBookkeeping = true)
         GossipMessage.Gossip gossip when !gossip.Known.IsEmpty && DetailsOf(gossip.Replica) is { } details =>
             string.Join(", ", details.Where(field => field.Text != "").Take(2).Select(field => $"{field.Name} {field.Text}")),
         GossipMessage.Gossip gossip => $"state with {Counted.Of(gossip.Known.Count, "update")}",
+        ReplicaValue { Grows: 0, Counter: 0, Register: null, MultiMap.IsEmpty: true, Map.IsEmpty: true } value => $"{value.Set}",
         _ => null,
     };
 

@@ -27,11 +27,11 @@ internal sealed class ValencyMap : IDisposable
 
     public ReachableDecisions Decisions { get; }
 
-    /// <returns>Null if the scenario has more than <see cref="MaxWorlds"/>, or a step fails.</returns>
-    public static ValencyMap? Of(Scenario scenario, Action<CheckProgress>? progress = null)
+    /// <returns>Null if the scenario has more than <paramref name="maxWorlds"/>, or a step fails.</returns>
+    public static ValencyMap? Of(Scenario scenario, Action<CheckProgress>? progress = null, long maxWorlds = MaxWorlds)
     {
         var space = SpaceOf(scenario);
-        var options = new CheckOptions { Threads = 1, MaxStates = MaxWorlds, Properties = [], Progress = progress };
+        var options = new CheckOptions { Threads = 1, MaxStates = maxWorlds, Properties = [], Progress = progress };
         var explorer = new Explorer(space, options, keepsWorlds: true, watchesEnds: false);
         explorer.Run();
         if (explorer is { StoppedBecause: null, Failed: null })

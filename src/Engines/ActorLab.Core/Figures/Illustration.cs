@@ -31,6 +31,15 @@ public sealed record Illustration
     /// <summary>Returns the actors to outline at the last moment of a run. At most three groups are drawn.</summary>
     public Func<RunSoFar, IEnumerable<ActorGroup>> Groups { get; init; } = _ => [];
 
+    /// <summary>Returns arrows that stay on the stage, such as who told whom what. Their ends are nodes, or addresses of actors.</summary>
+    public Func<RunSoFar, IEnumerable<Arrow>> Arrows { get; init; } = _ => [];
+
+    /// <summary>
+    /// Whether the playground's stage shows which values of <see cref="Scenario.Decision"/> can still be reached. The checker explores
+    /// all states for that, so nothing is shown for more than a few thousand.
+    /// </summary>
+    public bool ShowsOutcomes { get; init; }
+
     /// <summary>Whether a diagram hides this kind of message until the reader asks for it.</summary>
     public Func<object, bool> IsPlumbing { get; init; } = _ => false;
 

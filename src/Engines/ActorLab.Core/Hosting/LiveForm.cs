@@ -113,6 +113,9 @@ public sealed record StateCell(string Text, long? Group = null, bool IsPending =
 {
     /// <summary>If set, the page merges this row of all nodes into one tree.</summary>
     public TreePlace? Place { get; init; }
+
+    /// <summary>One or two short lines that the stage shows in place of the text where it has room, such as an entry's value.</summary>
+    public string? Label { get; init; }
 }
 
 /// <summary>Where a cell is in a tree that nodes share, such as a tree of blocks.</summary>

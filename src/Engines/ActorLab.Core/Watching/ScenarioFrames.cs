@@ -73,7 +73,7 @@ internal sealed record RowFrame(string Name, StateCell[] Cells, long? First, str
         for (var i = 0; i < cells.Length; i++)
         {
             var cell = row.Cells[i];
-            cells[i] = cell with { Text = Short(cell.Text), Detail = Short(cell.Detail) };
+            cells[i] = cell with { Text = Short(cell.Text), Detail = Short(cell.Detail), Label = Short(cell.Label) };
         }
 
         var more = row.Cells.Count - cells.Length;

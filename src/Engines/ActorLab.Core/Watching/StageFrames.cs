@@ -4,14 +4,55 @@ namespace ActorLab.Core;
 /// <param name="Layout">The name of a <see cref="Figures.StageLayout"/>.</param>
 /// <param name="Roles">In the order of their columns or rows.</param>
 /// <param name="Groups">What is outlined at this moment.</param>
-internal sealed record StageFrame(string Layout, string[] Roles, GroupFrame[] Groups);
+internal sealed record StageFrame(string Layout, string[] Roles, GroupFrame[] Groups)
+{
+    /// <summary>Null if there are none.</summary>
+    public ArrowFrame[]? Arrows { get; init; }
+
+    /// <summary>Null unless the scenario shows them. Empty at a moment of which they are not known.</summary>
+    public OutcomeFrame[]? Outcomes { get; init; }
+}
+
+/// <summary>A value that some run of the scenario decides.</summary>
+internal sealed record OutcomeFrame(string Value, OutcomeStanding Standing);
+
+/// <summary>What is known of an outcome at one moment.</summary>
+internal enum OutcomeStanding
+{
+    Decided,
+    Possible,
+
+    /// <summary>The checker reaches it, but perhaps only with a message that this run has lost.</summary>
+    NotRuledOut,
+    RuledOut,
+}
+
+/// <summary>An arrow that stays, between nodes or addresses.</summary>
+internal sealed record ArrowFrame(string From, string To, string Label, string Ink);
 
 /// <summary>An outline around some actors, by their addresses.</summary>
 internal sealed record GroupFrame(string Label, string Ink, string[] Members);
 
 /// <summary>One actor's <see cref="Figures.ActorCard"/>, with what it is collecting.</summary>
 internal sealed record ActorFrame(
-    string Role, string? Status, string Ink, bool IsTraitor, FieldFrame[] Fields, string? Row, LiveTally? Tally);
+    string Role, string? Status, string Ink, bool IsTraitor, FieldFrame[] Fields, string? Row, LiveTally? Tally)
+{
+    /// <summary>The name of an <see cref="Figures.ActorShape"/> in lower case; null for the usual one of its role.</summary>
+    public string? Shape { get; init; }
+
+    public FaceFrame? Face { get; init; }
+
+    /// <summary>Null if its card does not say so.</summary>
+    public bool? IsLeader { get; init; }
+
+    public QueueFrame? Queue { get; init; }
+}
+
+/// <summary>The first items of a queue, and how many it has in all.</summary>
+internal sealed record QueueFrame(FieldFrame[] Items, int Length);
+
+/// <summary>The value in an actor's shape.</summary>
+internal sealed record FaceFrame(string Text, string Ink, bool IsHollow);
 
 /// <summary>A line of a card. A clause has an empty name.</summary>
 internal sealed record FieldFrame(string Name, string Text, string Ink);

@@ -29,6 +29,8 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
             {
                 IsAsked = IsAsked(turn),
                 Answers = turn.Effects.Any(effect => effect is Effect.Report { Event: HistoryEvent.Completed }),
+                IsLocal = turn.Input is Input.Deliver local && local.Sender.Node == turn.Where.Node && local.Message is not IWork
+                    && turn.Effects.OfType<Effect.Send>().All(send => send.To.Node == turn.Where.Node),
                 Kinds = [.. turn.Effects.OfType<Effect.Send>().Where(send => send.To != turn.Where)
                     .Select(send => MessageNames.Of(send.Message)).Distinct()],
             };
@@ -93,7 +95,7 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
         var answers = from report in turn.Effects.OfType<Effect.Report>()
                       let done = report.Event as HistoryEvent.Completed
                       where done is not null
-                      select done.Reply is { } reply ? $"answers its user: {Described(reply)}"
+                      select done.Reply is { } reply ? $"answers its user: {Described(reply, scenario.Illustration.LabelOf(reply))}"
                           : done.Reason == "" ? "answers its user"
                           : $"tells its user: {done.Reason.TrimEnd('.')}";
         var said = Guarded(() => form.Why(turn)) is { } why ? TraitorNotes.In(turn.Effects).Prepend(why) : notes;
@@ -102,7 +104,8 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
 
     private string MessageName(object message) => Guarded(() => form.MessageName(message)) ?? MessageNames.Of(message);
 
-    private string Described(object value) => SafeText.Shorten(Guarded(() => form.Describe(value)) ?? RecordWords.Of(value), 2 * MaxValue);
+    private string Described(object value, string? label = null) =>
+        SafeText.Shorten(Guarded(() => form.Describe(value)) ?? label ?? RecordWords.Of(value), 2 * MaxValue);
 
     /// <summary>Forms are users' code: one that throws costs its words, not the step.</summary>
     private static string? Guarded(Func<string?> words) =>
