@@ -17,7 +17,9 @@ internal sealed class LiveBrowser(IPlaywright playwright, IBrowser browser) : IA
     }
 
     /// <summary>Opens a link in a browser profile of its own. Without animations, which would take the nodes' processor.</summary>
-    public async Task<IPage> Open(string link)
+    /// <param name="link">The address.</param>
+    /// <param name="prepare">A script that runs before those of each page.</param>
+    public async Task<IPage> Open(string link, string? prepare = null)
     {
         var page = await browser.NewPageAsync(new() { ViewportSize = new() { Width = 1280, Height = 720 }, ReducedMotion = ReducedMotion.Reduce });
         page.SetDefaultTimeout((float)LabProcess.StartLimit.TotalMilliseconds);
@@ -29,6 +31,11 @@ internal sealed class LiveBrowser(IPlaywright playwright, IBrowser browser) : IA
                 Errors.Enqueue(message.Text);
             }
         };
+        if (prepare is not null)
+        {
+            await page.AddInitScriptAsync(prepare);
+        }
+
         await page.GotoAsync(link);
         return page;
     }
@@ -57,7 +64,19 @@ internal static class LiveSteps
         }
     }
 
-    public static Task Press(this IPage page, string button) => page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
+    /// <summary>Opens the page's menu first, if the button is there.</summary>
+    public static async Task Press(this IPage page, string button)
+    {
+        var wanted = page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true });
+        var menu = page.Locator($".more:visible:has([popover]:not(:popover-open) button:text-is(\"{button}\")) > button");
+        await wanted.Or(menu).First.WaitForAsync();
+        if (await wanted.CountAsync() == 0 && await menu.CountAsync() > 0)
+        {
+            await menu.ClickAsync();
+        }
+
+        await wanted.ClickAsync();
+    }
 
     /// <summary>Waits until the newest action is this command, and has succeeded.</summary>
     public static Task Did(this IPage page, string command) => page.Shows(".done li:first-child:has(.good)", $"pbm {command}");

@@ -17,6 +17,7 @@ public sealed class AkkaLessonSpecs
 
         await page.Press("Explore from here");
         await page.Shows("akka-player [data-node=n1] [data-part=display]", "shows 5");
+        await page.Press("Fields");
         await page.Shows("akka-player [data-node=n1] .members");
         var pending = (await page.AskEngine("""{"do": "command", "line": "bank ticket"}"""))["reply"]!;
         await page.AskEngine("""{"do": "next"}""");

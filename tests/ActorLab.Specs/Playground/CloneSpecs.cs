@@ -38,7 +38,7 @@ public sealed class CloneSpecs
             var page = await browser.Open($"{address}#puzzle/paxos:makes-up-a-value");
             await page.Shows("run-puzzle", "Break Nontriviality. It can be done in 7 steps.");
             await page.Visit("#raft");
-            await page.Shows("run-steps li", "election timer expires");
+            await page.Shows(".headline", "leads, 3 of 3 up");
             Assert.Empty(browser.Errors);
 
             using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });

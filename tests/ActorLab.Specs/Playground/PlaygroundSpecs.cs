@@ -39,7 +39,9 @@ public sealed class PlaygroundSpecs
         await page.Shows("run-steps li", "election timer expires");
         engineMayLoad.SetResult();
 
-        await page.SelectOptionAsync("run-transport select", "fastest");
+        await page.Press("More");
+        await page.SelectOptionAsync(".more [aria-label=Speed]", "fastest");
+        await page.Keyboard.PressAsync("Escape");
         await page.Shows(".headline", "leads, 3 of 3 up");
         await page.Press("Pause");
         await page.Press("Kill the leader");

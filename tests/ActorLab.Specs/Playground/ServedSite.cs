@@ -74,7 +74,11 @@ internal sealed class ServedSite : IAsyncDisposable
         return $"#1/{Base64Url.EncodeToString(packed.ToArray())}";
     }
 
-    public Task<IPage> Open(string fragment = "") => _browser.Open(Address + fragment);
+    /// <summary>For a reader who has opened the console on an earlier visit.</summary>
+    public Task<IPage> Open(string fragment = "") =>
+        _browser.Open(Address + fragment, "if (window === top) localStorage.setItem('actorlab.console', 'open')");
+
+    public Task<IPage> OpenAsNewcomer(string fragment = "") => _browser.Open(Address + fragment);
 
     public async ValueTask DisposeAsync()
     {

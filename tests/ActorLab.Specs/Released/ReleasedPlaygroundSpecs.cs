@@ -37,7 +37,7 @@ public sealed class ReleasedPlaygroundSpecs
                 }
             }
 
-            Assert.Equal($"{shown["scenario"]}", await page.InputValueAsync("run-variants select"));
+            Assert.Equal($"{shown["scenario"]}", await page.InputValueAsync("[aria-label='Scenario or mutant']"));
         }
 
         Assert.Empty(site.Errors);
@@ -77,9 +77,12 @@ public sealed class ReleasedPlaygroundSpecs
                 await ShowsLines(page, part == "verdict" ? "run-verdict" : $".{part}", expected);
             }
 
+            await page.Press("Fields");
             foreach (var (card, lines) in link["cards"]?.AsObject() ?? [])
             {
-                await ShowsLines(page, card.Contains('/') ? $"[data-actor='{card}']" : $".node[data-node={card}]", $"{lines}");
+                // The first line is the name, which the selector has found.
+                var state = string.Join(" / ", $"{lines}".Split(" / ").Skip(1));
+                await ShowsLines(page, card.Contains('/') ? $"[data-actor='{card}']" : $".node[data-node={card}]", state);
             }
 
             await page.CloseAsync();

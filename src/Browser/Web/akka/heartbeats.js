@@ -1,5 +1,7 @@
-// Arcs between the nodes that watch each other, with a dot for each heartbeat that was answered. They need the cards in one row.
+// Arcs between the nodes that watch each other, with a dot for each heartbeat that was answered. An arc swells and reddens
+// as suspicion rises. They need the cards in one row.
 import { calm, draw, update } from "../base/dom.js";
+import { suspicionOf } from "./glance.js";
 
 /** @typedef {{node: string, x: number, top: number}} Place */
 
@@ -22,20 +24,25 @@ export class Heartbeats {
   /** @type {(nodes: import("../run/frames.js").AkkaNode[], places: Place[], width: number) => void} */
   show(nodes, places, width) {
     const inOneRow = places.every(place => Math.abs(place.top - places[0].top) < 1) ? places : [];
-    /** @type {Map<string, {d: string, class: string | false}>} */
+    /** @type {Map<string, {d: string, suspicion: number}>} */
     const arcs = new Map();
     for (const { name, view, isStale } of nodes) {
       if (!view || isStale) continue;
-      for (const { peer, silentMillis, phi } of view.heartbeats) {
+      for (const heartbeat of view.heartbeats) {
+        const { peer, silentMillis } = heartbeat;
         const [from, to] = [peer, name].map(node => inOneRow.find(place => place.node === node));
         if (!from || !to) continue;
         const d = arcOf(from, to, width);
         const pair = [peer, name].sort().join();
-        arcs.set(pair, { d, class: arcs.get(pair)?.class || (phi >= view.settings.threshold && "suspected") });
+        arcs.set(pair, { d, suspicion: Math.max(arcs.get(pair)?.suspicion ?? 0, suspicionOf(heartbeat, view)) });
         this.#hear(`${name} ${peer}`, view.at / 1000 - silentMillis, d);
       }
     }
-    update(this.#arcs, [...arcs], () => [...arcs.values()].map(arc => draw("path", arc)));
+    update(this.#arcs, [...arcs], () => [...arcs.values()].map(({ d, suspicion }) => {
+      const arc = draw("path", { d, class: suspicion === 1 && "suspected" });
+      arc.style.setProperty("--suspicion", String(suspicion));
+      return arc;
+    }));
   }
 
   /** @type {(link: string, at: number, path: string) => void} The same heartbeat's time can differ a little between two frames. */

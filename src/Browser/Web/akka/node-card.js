@@ -1,8 +1,9 @@
 // One node of an Akka cluster. All on its card is what that node believes. A click on its name raises the event "member".
 import { button, make, update } from "../base/dom.js";
 import { counted, shorten } from "../base/words.js";
+import { discIn, discOf, doubtsIn, doubtsOf } from "./glance.js";
 import { membershipIn, membershipOf } from "./membership.js";
-import { heldValue, piece } from "./parts.js";
+import { heldValue, mailboxOf, piece } from "./parts.js";
 import { RegionBox, singletonsOf } from "./residents.js";
 import { selfIn, toneOf } from "./words.js";
 
@@ -21,11 +22,12 @@ function standingOf({ life, view, isStandalone }) {
 const actorsOf = ({ restarts, deadLetters, mailboxes: [fullest] }) => [
   restarts > 0 && piece("restarts", "", counted(restarts, "restart")),
   deadLetters > 0 && piece("dead-letters", "", counted(deadLetters, "dead letter")),
-  fullest?.queued > 1 && piece("backlog", "", `${fullest.queued} wait for ${shorten(fullest.path.replace(/.*\//, ""), 24)}`),
+  fullest?.queued > 1 && piece("backlog", "", mailboxOf(fullest.queued), `${fullest.queued} wait for ${shorten(fullest.path.replace(/.*\//, ""), 24)}`),
 ];
 
 export class NodeCard {
   #head = button("", () => {}, { class: "name" });
+  #doubts = make("div", { class: "doubts" });
   #membership = make("div", { class: "part membership" });
   #singletons = make("div", { class: "part singletons" });
   #regions = make("div", { class: "part" });
@@ -37,7 +39,7 @@ export class NodeCard {
   /** @param {string} name */
   constructor(name) {
     const residents = make("div", { class: "residents" }, this.#singletons, this.#regions, this.#values, this.#actors);
-    this.element = make("div", { "data-node": name }, this.#head, this.#membership, residents);
+    this.element = make("div", { "data-node": name }, this.#head, this.#doubts, this.#membership, residents);
     this.element.addEventListener("click", ({ target }) => {
       if (/** @type {Element} */ (target).closest(".shard")) return;
       this.#head.dispatchEvent(new CustomEvent("member", { bubbles: true, detail: name }));
@@ -57,7 +59,10 @@ export class NodeCard {
     const member = selfIn(view) && view;
     const regions = member?.regions ?? [];
     this.element.className = `node ${life} ${isStale ? "stale" : ""}`;
-    update(this.#head, [text, badges], () => [make("b", {}, name), " ",
+    const disc = discIn(node);
+    const doubts = member && life === "running" && doubtsIn(member);
+    update(this.#doubts, doubts, () => doubts && doubtsOf(doubts));
+    update(this.#head, [text, badges, disc], () => [discOf(disc), " ",
       life === "running" ? piece("status", tone, text) : make("span", { class: tone }, text), " ",
       badges.map(badge => piece(`${badge}`, `badge ${badge}`, badge))]);
     update(this.#membership, view && membershipIn(view), () => view && membershipOf(view));

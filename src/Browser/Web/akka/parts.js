@@ -1,5 +1,8 @@
 // The parts of the stage, by the names with which a lesson shows and highlights them.
 import { make } from "../base/dom.js";
+import { queueOf } from "../stage/actor.js";
+
+const MAX_CELLS = 6;
 
 /** @type {(part: string, kind: string, ...contents: unknown[]) => HTMLElement} */
 export const piece = (part, kind, ...contents) => make("span", { "class": kind, "data-part": part }, contents);
@@ -7,6 +10,9 @@ export const piece = (part, kind, ...contents) => make("span", { "class": kind, 
 /** @param {import("../run/frames.js").HeldValue} value */
 export const heldValue = ({ part, name, text, detail }) =>
   piece(part, "held", make("span", {}, name), " ", make("b", {}, text), detail && make("span", { class: "dim" }, detail));
+
+/** @param {number} length Gives a queue of that many messages. */
+export const mailboxOf = length => queueOf({ items: Array.from({ length: Math.min(length, MAX_CELLS) }, () => ({ text: "", ink: "warn" })), length });
 
 /** @param {string} path Of a singleton's manager. */
 export const singletonPart = path => path.startsWith("/system/") ? "coordinator" : "singleton";

@@ -2,7 +2,7 @@
 import { button, make, say, update } from "../base/dom.js";
 import { counted, number, shorten } from "../base/words.js";
 import { meter } from "./membership.js";
-import { singletonPart } from "./parts.js";
+import { mailboxOf, singletonPart } from "./parts.js";
 import { seconds, singletonName } from "./words.js";
 
 /** @typedef {import("../run/frames.js").NodeSnapshot} Snapshot */
@@ -35,7 +35,7 @@ export function singletonsOf({ singletons, proxies, settings }) {
 
 /** A region and its shards. Tiles are kept from frame to frame, so that they can be clicked. A click raises the event "shard". */
 export class RegionBox {
-  #title = make("p", { class: "dim" });
+  #title = make("p", { class: "dim contents" });
   #trouble = make("p", { class: "warn" });
   #shelf = make("div", { class: "shards" });
   element = make("div", { "class": "region", "data-part": "shards" }, this.#title, this.#shelf, this.#trouble);
@@ -55,7 +55,7 @@ export class RegionBox {
     this.#region = region;
     say(this.#title, `${name}: ${isProxy ? "only a proxy" : contents}`);
     const troubles = [!coordinator && "has not found its coordinator", buffered && `buffers ${counted(buffered, "message")}`];
-    say(this.#trouble, troubles.filter(Boolean).join("; "));
+    update(this.#trouble, troubles, () => [buffered ? mailboxOf(buffered) : undefined, troubles.filter(Boolean).join("; ") || undefined]);
     this.#tiles = new Map(shards.map(({ id }) => [id, this.#tiles.get(id) ?? this.#newTile(name, id)]));
     update(this.#shelf, [shardCount, ...this.#tiles.keys()], () =>
       [...this.#tiles.values(), shardCount > shards.length && `and ${shardCount - shards.length} more`]);

@@ -1,7 +1,9 @@
-// <akka-stage> draws an Akka cluster: a card for each node, and the sides of a partition apart. It raises "member", "shard" and "sever".
+// <akka-stage> draws an Akka cluster: a card for each node, and the sides of a partition apart.
+// It raises "member", "shard", "sever" and "heal".
 import { calm, draw, make, update } from "../base/dom.js";
 import { counted } from "../base/words.js";
 import { addKnife } from "../stage/knife.js";
+import { divideOf } from "../stage/layout.js";
 import { Heartbeats } from "./heartbeats.js";
 import { NodeCard } from "./node-card.js";
 import { heldValue, showOnly, singletonPart } from "./parts.js";
@@ -11,8 +13,10 @@ import { seconds, singletonName } from "./words.js";
 
 /** In pixels: what a card needs to list its members as a table. */
 const ROOMY_CARD = 270;
-/** The same in a lesson, which shows fewer parts. */
-const LESSON_CARD = 150;
+/** The same without that table, or in a lesson, which shows fewer parts. */
+const PLAIN_CARD = 150;
+/** In pixels: what may be scrolled out of view without harm. */
+const SPARE = 24;
 const MOVE_MS = 900;
 
 /** @type {(singleton: import("../run/frames.js").SingletonFrame, now: number) => unknown} */
@@ -20,7 +24,7 @@ function singletonNote({ path, role, phase, homes, buffered, missingSince, lastG
   const name = make("b", {}, singletonName(path, role));
   if (phase === "duplicated") return make("p", { class: "bad" }, name, ` runs on ${homes.join(" and ")} at once`);
   if (missingSince !== undefined) {
-    return make("p", { class: "bad" }, name, ` has run nowhere for ${seconds((now - missingSince) / 1000)}`,
+    return make("p", { class: "bad" }, name, ` has run nowhere for ${seconds(1000 * Math.floor((now - missingSince) / 1e6))}`,
       buffered > 0 && `, with ${counted(buffered, "message")} buffered`);
   }
   return phase === "running" && lastGapMillis !== undefined
@@ -32,6 +36,10 @@ export class AkkaStage extends HTMLElement {
   followed;
   /** Whether each node is one row, even if there is room for cards. */
   isCompact = false;
+  /** Whether a card lists the members as its node sees them. A lesson names the parts that it shows instead. */
+  showsFields = false;
+  /** Whether a click on a partition ends it. */
+  canHeal = false;
   #cast = make("div", { class: "cast" });
   #notes = make("div", { class: "notes" });
   #scene = make("div", { class: "scene" }, this.#cast, this.#notes);
@@ -42,6 +50,7 @@ export class AkkaStage extends HTMLElement {
   #homes = new Map();
   /** @type {{akka: AkkaFrame, sides: string[][]} | undefined} */
   #shown;
+  #tooTallFor = "";
 
   constructor() {
     super();
@@ -64,21 +73,32 @@ export class AkkaStage extends HTMLElement {
     const valuesOn = node => values.filter(value => value.node === node);
     this.#cards = new Map(nodes.map(({ name }) => [name, this.#cards.get(name) ?? new NodeCard(name)]));
     for (const node of nodes) this.#cards.get(node.name)?.show(node, coordinators, valuesOn(node.name), this.followed);
-    this.#cast.classList.toggle("crowded", this.isCompact || nodes.length * (parts ? LESSON_CARD : ROOMY_CARD) > width);
-    this.#scene.classList.toggle("standalone", nodes.every(node => node.isStandalone));
+    const isStandalone = nodes.every(node => node.isStandalone);
+    const isPicture = !this.showsFields && !parts && !isStandalone;
+    const heal = this.canHeal ? () => this.dispatchEvent(new CustomEvent("heal", { bubbles: true })) : undefined;
+    this.#cast.classList.toggle("crowded", this.isCompact || nodes.length * (parts || isPicture ? PLAIN_CARD : ROOMY_CARD) > width);
+    this.#scene.classList.toggle("picture", isPicture);
+    this.#scene.classList.toggle("standalone", isStandalone);
     this.#scene.classList.toggle("sparse", Boolean(parts));
-    update(this.#cast, [sides, nodes.length], () => sides.map((names, place) => {
+    update(this.#cast, [sides, nodes.length, this.canHeal], () => sides.map((names, place) => {
       const side = make("div", { "class": "side", "data-nodes": names.join() }, names.map(name => this.#cards.get(name)?.element));
       side.style.setProperty("--nodes", String(names.length));
-      return [place > 0 && make("div", { class: "divide" }, make("span", {}, "partition")), side];
+      return [place > 0 && divideOf(heal), side];
     }));
     update(this.#notes, [singletons, now, valuesOn()], () => [
       singletons.map(singleton => make("div", { "data-with": singletonPart(singleton.path) }, singletonNote(singleton, now))),
       valuesOn().map(heldValue),
     ]);
     showOnly(this, parts);
+    if (isPicture) this.#fit(JSON.stringify([width, sides]));
     this.#heartbeats.show(nodes, width ? this.#places() : [], width);
     this.#showMoves();
+  }
+
+  /** @param {string} arrangement A picture that has been too tall keeps its rows for as long as this stays, so it does not flicker. */
+  #fit(arrangement) {
+    if (this.#tooTallFor !== arrangement && this.scrollHeight > this.clientHeight + SPARE) this.#tooTallFor = arrangement;
+    if (this.#tooTallFor === arrangement) this.#cast.classList.add("crowded");
   }
 
   #places() {

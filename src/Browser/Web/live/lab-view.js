@@ -1,9 +1,9 @@
 // The view of a run, with all that a running lab adds to it.
 import { button, make, onEvent, say, update } from "../base/dom.js";
+import { viewWithAkka } from "../run/akka-view.js";
 import { openCommands } from "../run/command-sheet.js";
 import { elementsOf } from "../run/output.js";
 import { helpButton } from "../run/page.js";
-import { RunView } from "../run/view.js";
 import { LabTime } from "./lab-time.js";
 import { LabUsers } from "./lab-users.js";
 import { LabLesson } from "./lesson.js";
@@ -13,7 +13,7 @@ import { confirmFreshStart, openFaults, openMutants, openScenarios } from "./she
 /** @typedef {import("./lab-backend.js").LabBackend} Lab */
 
 const HELP = [
-  "Each card is an actor, and each node a real process. Start the load, kill a node, drag a line between nodes, and watch the verdict.",
+  "Each shape is an actor, and each node a real process. Start the load, kill a node, drag a line between nodes, and watch the verdict.",
   "The keys 1 to 9 open the menu of a node. Tab and Enter reach an actor or a message.",
 ];
 
@@ -26,7 +26,7 @@ function hintOf({ frame, scenario, offers, traffic }) {
   return `${how} ${scenario?.traits?.messages.length === 0 ? "Akka's own messages are not drawn." : traffic.sentence}${timers}`;
 }
 
-/** @type {(lab: Lab, view: RunView, lesson: LabLesson) => HTMLElement} */
+/** @type {(lab: Lab, view: import("../run/view.js").RunView, lesson: LabLesson) => HTMLElement} */
 function barOf(lab, view, lesson) {
   const tabs = make("nav", { "class": "buttons", "aria-label": "Running scenarios" });
   const forRoles = make("div", { class: "buttons" },
@@ -58,7 +58,7 @@ function barOf(lab, view, lesson) {
 
 /** @param {Lab} lab */
 export function labViewOf(lab) {
-  const view = new RunView(lab);
+  const view = viewWithAkka(lab);
   const lesson = new LabLesson(lab);
   const hint = make("p", { class: "hint" });
   const news = make("div", { "class": "news panel scroll", "tabindex": 0, "role": "group", "aria-label": "News" });

@@ -1,6 +1,6 @@
 // The back end of Akka.Cluster in the browser. Its engine has a runtime of its own, and speaks the protocol of the algorithms' engine.
 import { seconds } from "../base/words.js";
-import { isStandalone } from "../run/program-console.js";
+import { isStandalone } from "../run/akka-frames.js";
 import { requestsIn } from "./akka-released.js";
 import { Engine } from "./engine.js";
 import { EngineBackend } from "./engine-backend.js";

@@ -2,9 +2,9 @@
 import { openSheet } from "../base/dialogs.js";
 import { make, put, say } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
+import { viewWithAkka } from "../run/akka-view.js";
 import { PageNotice } from "../run/page.js";
 import { RunTransport } from "../run/transport.js";
-import { RunView } from "../run/view.js";
 import { AkkaBackend } from "./akka-backend.js";
 
 /** @typedef {import("./types.js").Setup} Setup */
@@ -30,7 +30,7 @@ class Side {
     this.setup = setup;
     this.backend.onProgress = text => say(this.#progress, text);
     this.element = make("section", { class: "stack" }, make("h3", {}, title), this.backend.notice, this.#progress);
-    this.view = new RunView(this.backend);
+    this.view = viewWithAkka(this.backend);
     this.view.inert = true;
   }
 

@@ -3,9 +3,11 @@ import { openSheet } from "../base/dialogs.js";
 import { make } from "../base/dom.js";
 
 export const HELP_WITH_CLUSTER = [
-  "Each box is a node with its own actor system. Click a node to stop, pause or starve it. Drag a line between nodes to partition them.",
-  "A box shows what its node believes. ✓ marks the members that have seen the newest gossip. The moving dots are heartbeats. "
-    + "Phi rates the silence since the last one: past the mark on its bar, that member is unreachable.",
+  "Each disc is a node with its own actor system. Click a node to stop, pause or starve it. Drag a line between nodes to partition them.",
+  "A crown marks a leader, and an arc the countdown of its resolver. The moving dots are heartbeats: a link reddens while they stay away. "
+    + "Under a node are its singletons, which have a star, and its shards.",
+  "Fields shows what each node believes. ✓ marks the members that have seen the newest gossip. "
+    + "Phi rates the silence since the last heartbeat: past the mark on its bar, that member is unreachable.",
   "Akka waits a lot. “Next event” hurries through a wait. Drag the slider back and do something else: that begins a branch.",
 ];
 

@@ -1,11 +1,12 @@
 // <akka-player> is Akka.NET in the browser: one run, its code, its settings, and a comparison with other settings.
 import { button, make, put, say } from "../base/dom.js";
 import { shorten } from "../base/words.js";
+import { isStandalone } from "../run/akka-frames.js";
+import { viewWithAkka } from "../run/akka-view.js";
 import { promptOf } from "../run/console.js";
+import { moreMenu } from "../run/more.js";
 import { helpButton, PageNotice } from "../run/page.js";
-import { isStandalone } from "../run/program-console.js";
 import { RunTransport } from "../run/transport.js";
-import { RunView } from "../run/view.js";
 import { loadApplications } from "./akka-applications.js";
 import { AkkaBackend, isNormalEnd } from "./akka-backend.js";
 import { AkkaCode } from "./akka-code.js";
@@ -18,6 +19,7 @@ import { AkkaSettings } from "./akka-settings.js";
 import { openAkkaShare } from "./akka-share.js";
 import { AkkaWork, BANK } from "./akka-work.js";
 import { branchesOf } from "./branches.js";
+import { ConsolePanel } from "./console-panel.js";
 import { folderOfExample } from "./kept-code.js";
 import { openSpec } from "./spec.js";
 
@@ -55,6 +57,7 @@ export class AkkaPlayer extends HTMLElement {
   #code;
   #view;
   #settings;
+  #console;
 
   /** @param {PageNotice} [notice] */
   constructor(notice = new PageNotice()) {
@@ -62,7 +65,7 @@ export class AkkaPlayer extends HTMLElement {
     const backend = new AkkaBackend(notice);
     const transport = new RunTransport(backend);
     this.backend = backend;
-    this.#view = new RunView(backend);
+    this.#view = viewWithAkka(backend);
     this.#settings = new AkkaSettings(backend, {
       run: (setup, keepsFaults) => this.#rerun(setup, keepsFaults),
       compare: setup => backend.saved && openAkkaComparison(backend.saved, setup, backend.compiled),
@@ -77,15 +80,19 @@ export class AkkaPlayer extends HTMLElement {
     this.#code.opener.addEventListener("click", () => backend.frame && this.#settings.show(false));
     this.#settings.opener.addEventListener("click", () => backend.frame && this.#code.show(false));
     const { how, help, questions, nextEvent } = this.#ofCluster;
-    put(this.bar, make("div", { class: "buttons" }, this.#title, button("What is real here?", () => this.#explain())),
-      make("div", { class: "buttons" }, make("a", { href: "#new", class: "new-program" }, "New program"), questions, this.#settings.opener,
-        button("Save as spec", () => openSpec(backend, () => backend.application())),
-        button("Share", () => this.#next && openAkkaShare(backend, this.#code, this.#next), { "aria-keyshortcuts": "l" }), help, this.#plainHelp));
-    transport.steps.append(nextEvent);
-    this.#view.about.after(this.#question, this.#puzzle);
+    const { cluster, side } = this.#view;
+    const menu = moreMenu(button("Share", () => this.#next && openAkkaShare(backend, this.#code, this.#next), { "aria-keyshortcuts": "l" }),
+      questions, this.#settings.opener, make("label", {}, "Speed ", transport.speed), cluster.fieldsOpener, cluster.rarerActions,
+      button("Save as spec", () => openSpec(backend, () => backend.application())),
+      button("What is real here?", () => this.#explain()), help, this.#plainHelp);
+    put(this.bar, this.#title, make("div", { class: "buttons" }, make("a", { href: "#new", class: "new-program" }, "New program"), menu));
+    this.#console = new ConsolePanel(side, backend, () => this.#needsColumn());
+    cluster.actions.append(nextEvent, this.#console.opener);
+    side.prepend(this.#question, this.#puzzle);
     this.#view.verdict.append(this.#ending, this.#code.whose);
     this.#view.console.head.append(promptOf(backend));
-    this.#view.centre.append(how, transport, branchesOf(backend, { canCompare: false }));
+    this.#view.arrangeCalmly(transport, how);
+    this.#view.centre.append(branchesOf(backend, { canCompare: false }));
     this.#view.state.hidden = true; // Before the first frame, it would take half of an editor's height.
     this.#view.extras.append(this.#code, this.#settings);
     this.append(this.bar, this.#view, this.#progress);
@@ -191,7 +198,14 @@ export class AkkaPlayer extends HTMLElement {
   /** @param {"loading" | "editing" | "running"} phase */
   #setPhase(phase) {
     this.className = phase;
-    for (const part of [this.#view.side, this.#view.centre]) part.hidden = phase !== "running";
+    this.#view.centre.hidden = phase !== "running";
+    this.#console.isAvailable = phase === "running";
+  }
+
+  /** The column has a question's answer, a puzzle's goal, and the output of a program with a cluster. */
+  #needsColumn() {
+    const akka = this.backend.frame?.akka;
+    return this.#question.hasChildNodes() || Boolean(this.#puzzle.posed) || (Boolean(akka?.ownLog?.length) && !isStandalone(akka));
   }
 
   /** @param {boolean} hasCluster */

@@ -1,4 +1,4 @@
-// The front page: all that can be played, by topic. It needs no engine.
+// The front page with a dozen topics, and the catalogue of all that can be played. Neither needs an engine.
 import { make, put, say, update } from "../base/dom.js";
 import { exampleOf } from "./example.js";
 import { filePicker } from "./files.js";
@@ -6,10 +6,17 @@ import { pictureOf } from "./gallery-pictures.js";
 import { continuationOf, pathCard, placeIn } from "./paths.js";
 import { readProgress } from "./progress.js";
 import { AKKA, index } from "./site.js";
-import { akkaTopic, chapterOf, featuredOf, puzzlesOf, unlistedTopics } from "./topics.js";
+import { akkaTopic, allTopics, chapterOf, featuredOf, puzzlesOf, unlistedTopics } from "./topics.js";
 
 /** @typedef {import("./types.js").Topic} Topic */
 /** @typedef {import("./progress.js").Progress} Progress */
+
+/** The address of the catalogue. */
+export const CATALOGUE = "all";
+
+const SELECTED = [
+  AKKA, "raft", "paxos", "two-phase-commit", "cap", "crdt", "logical-clocks", "chandy-lamport", "flp", "byzantine-generals", "bitcoin", "spanner",
+];
 
 /** @param {string} text Its case, accents and punctuation do not matter to a search. */
 const wordsOf = text => text.normalize("NFD").toLowerCase().replace(/[\p{M}'’]/gu, "").split(/[^\p{L}\p{N}]+/u).filter(Boolean);
@@ -27,6 +34,10 @@ function puzzlesLabel(topic, { puzzles }) {
   return solved > 0 ? `Puzzles: ${solved} of ${featured.length}` : "Puzzles";
 }
 
+/** @type {(topic: Topic, paper?: string) => HTMLElement} */
+const topicLink = ({ name, title, opens, idea }, paper) =>
+  make("a", { href: `#${opens}`, class: "topic", title: paper }, pictureOf(name), make("h3", {}, title), make("p", {}, idea));
+
 /** @type {(topic: Topic, progress: Progress) => HTMLElement} */
 function cardOf(topic, progress) {
   const { name, title, opens, idea, lessons = [], aliases } = topic;
@@ -36,7 +47,7 @@ function cardOf(topic, progress) {
   const algorithm = index.algorithms.find(known => known.scenarios[0] === opens);
   const { paper, summary, scenarios } = algorithm ?? {};
   return entry([name, title, opens, idea, lessons, aliases, algorithm?.aliases, paper, summary, scenarios],
-    make("a", { href: `#${opens}`, class: "topic", title: paper }, pictureOf(name), make("h3", {}, title), make("p", {}, idea)),
+    topicLink(topic, paper),
     make("div", { class: "ways" },
       way(unfinished ? "Tour" : "✓ Tour", lessons.length > 0 && `#lesson/${unfinished ?? lessons[0]}`),
       way("Be the network", algorithm && `#steer/${opens}`),
@@ -87,27 +98,6 @@ function filter(shelves, query) {
   return count > 0 ? `${count} found` : "Nothing matches. Try a name, an author or an idea, such as Lamport or quorum.";
 }
 
-/**
- * @param {HTMLElement[]} shelves
- * @param {Record<string, HTMLElement>} shortcuts Shelves to jump to, by the labels of their buttons.
- */
-function finder(shelves, shortcuts) {
-  const status = make("p", { role: "status" });
-  const search = () => say(status, filter(shelves, input.value));
-  const input = make("input", { "type": "search", "aria-label": "Search", "placeholder": "Search: Bitcoin, Lamport, quorum…" });
-  input.addEventListener("input", search);
-  /** @param {HTMLElement} target */
-  const jumpTo = target => {
-    input.value = "";
-    search();
-    target.scrollIntoView();
-    target.querySelector("h2")?.focus();
-  };
-  return make("div", { class: "finder", role: "search" }, input,
-    Object.entries(shortcuts).map(([label, target]) => make("button", { type: "button", click: () => jumpTo(target) }, label)),
-    make("a", { href: "#puzzles" }, "Puzzles"), make("a", { href: "#compare" }, "Compare the protocols of agreement"), status);
-}
-
 /** @param {HTMLElement} beginnings */
 const welcome = beginnings => make("div", { class: "welcome" },
   make("div", {},
@@ -128,34 +118,57 @@ function catalogue(progress) {
     rowOf("#own", { name: "your algorithm", summary: "Start from a lock server in one file." }),
     ...index.exercises.map(exercise => rowOf(`#exercise/${exercise.name}`, exercise)),
   ], "The page compiles it, and keeps your work.");
-  const shelves = [
+  return [
     ...index.chapters.map(({ title, topics }) => shelf("topics", title, cardsOf(topics))),
     shelf("topics", "Akka.NET itself", cardsOf([akkaTopic()])),
     shelf("topics", "Other algorithms", cardsOf(unlistedTopics())),
     lessons, locks, shelf("entries", "Textbook models", modelRows(false), "The examples of other model checkers."), own,
   ];
-  return [
-    make("div", { class: "paths" }, index.paths.map(path => pathCard(path, progress))),
-    finder(shelves, { "Lessons": lessons, "Models": locks, "Write your own": own }),
-    make("div", { class: "shelves" }, shelves),
-  ];
+}
+
+/** The shelf of the front page. Its cards have one link each. */
+function selection() {
+  const topics = SELECTED.flatMap(name => allTopics().filter(topic => topic.name === name));
+  return shelf("topics", "Topics", topics.map(topic => make("li", {}, topicLink(topic))));
 }
 
 export class Gallery extends HTMLElement {
   #beginnings = make("p", { class: "begin" });
-  #catalogue = make("div");
+  #welcome = make("div");
+  #paths = make("div", { class: "paths" });
+  #query = make("input", { "type": "search", "aria-label": "Search", "placeholder": "Search: Bitcoin, Lamport, quorum…", "input": () => this.#search() });
+  #whole = make("a", { href: `#${CATALOGUE}` }, "All topics, lessons and models");
+  #found = make("p", { role: "status" });
+  #shelves = make("div", { class: "shelves" });
+  #isWhole = false;
 
-  /** Draws the page, with the reader's progress as it is now. */
-  show() {
+  /** @param {boolean} isWhole Whether it is the catalogue. Draws the page, with the reader's progress as it is now. */
+  show(isWhole) {
     const progress = readProgress();
     if (!this.hasChildNodes()) {
+      const finder = make("div", { class: "finder", role: "search" }, this.#query, this.#whole,
+        make("a", { href: "#puzzles" }, "Puzzles"), make("a", { href: "#compare" }, "Compare the protocols of agreement"), this.#found);
       this.className = "gallery";
-      put(this, welcome(this.#beginnings), this.#catalogue, make("p", {}, filePicker()),
+      this.#welcome = welcome(this.#beginnings);
+      put(this, this.#welcome, this.#paths, finder, this.#shelves, make("p", {}, filePicker()),
         make("p", {}, make("a", { href: "THIRD-PARTY.txt" }, "Licences of the libraries in this site")));
     }
+    if (isWhole !== this.#isWhole) scrollTo(0, 0);
+    this.#isWhole = isWhole;
+    this.#welcome.hidden = isWhole;
+    this.#whole.hidden = isWhole;
     put(this.#beginnings, continuationOf(progress), make("a", { href: "#raft" }, "Watch Raft"), make("a", { href: `#${AKKA}` }, "Split an Akka cluster"),
       make("a", { href: "#new" }, "Run your Akka.NET code"));
-    update(this.#catalogue, progress, () => catalogue(progress));
+    update(this.#paths, [progress, isWhole], () => index.paths.map(path => pathCard(path, progress, isWhole)));
+    this.#search();
+  }
+
+  /** A search looks through the whole catalogue, also from the front page. */
+  #search() {
+    const progress = readProgress();
+    const isWhole = this.#isWhole || wordsOf(this.#query.value).length > 0;
+    update(this.#shelves, isWhole && progress, () => isWhole ? catalogue(progress) : selection());
+    say(this.#found, isWhole ? filter(/** @type {HTMLElement[]} */ ([...this.#shelves.children]), this.#query.value) : "");
   }
 }
 

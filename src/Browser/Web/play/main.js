@@ -4,7 +4,7 @@ import { fill, make, put } from "../base/dom.js";
 import { headerOf, listenToKeys } from "../run/page.js";
 import { LessonDetour } from "./detour.js";
 import { listenForFiles, readRun, runFileIn } from "./files.js";
-import { Gallery } from "./gallery.js";
+import { CATALOGUE, Gallery } from "./gallery.js";
 import { RunHistory } from "./history.js";
 import { freeName, linkOfDropped } from "./kept-code.js";
 import { readLink } from "./links.js";
@@ -72,7 +72,7 @@ class Playground {
     if (screen === this.#front || screen === this.#player) this.#player.warmUp();
     if (screen !== this.#front) return;
     document.title = TITLE;
-    this.#front.show();
+    this.#front.show(location.hash === `#${CATALOGUE}`);
   }
 
   /** @param {import("./types.js").Link} [dropped] What files have brought, which the address does not hold. */
@@ -96,7 +96,7 @@ class Playground {
         if (!left.aborted) this.#showPage(page);
         return;
       }
-      if (hash.length > 1) {
+      if (hash.length > 1 && hash !== `#${CATALOGUE}`) {
         const link = dropped ?? (kept && hash === "#file" ? {} : await readLink(hash.slice(1)));
         if (left.aborted || await this.#openRun({ ...link, ...kept }, Boolean(kept), left)) return;
       }

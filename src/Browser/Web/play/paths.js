@@ -36,8 +36,8 @@ export function continuationOf(progress) {
   return lesson && make("a", { href: `#lesson/${lesson}` }, "Continue: ", [labelOf(lesson), placeIn(lesson, progress)].filter(Boolean).join(", "));
 }
 
-/** @type {(path: Path, progress: Progress) => HTMLElement} */
-export function pathCard(path, progress) {
+/** @type {(path: Path, progress: Progress, listsLessons: boolean) => HTMLElement} */
+export function pathCard(path, progress, listsLessons) {
   const { name, title, summary, lessons, finale } = path;
   const finished = lessons.filter(lesson => progress.lessons[lesson]?.isFinished);
   const isChosen = pathOf(progress.lastLesson ?? "", progress) === path;
@@ -48,7 +48,7 @@ export function pathCard(path, progress) {
   const linkTo = (lesson, attributes, ...text) => make("a", { href: `#lesson/${lesson}`, click: choose, auxclick: choose, ...attributes }, text);
   return make("section", { "class": "path panel", "data-path": name },
     make("h2", {}, title), make("p", { class: "dim" }, summary),
-    make("ol", {}, lessons.map((lesson, place) => make("li", {}, linkTo(lesson,
+    listsLessons && make("ol", {}, lessons.map((lesson, place) => make("li", {}, linkTo(lesson,
       { "class": finished.includes(lesson) && "good", "aria-current": hasBegun && lesson === next && "step", "title": placeIn(lesson, progress) },
       make("small", {}, finished.includes(lesson) ? "✓" : place + 1), " ", labelOf(lesson))))),
     make("div", { class: "head" },

@@ -1,18 +1,19 @@
 // <run-player> is one run in the browser, with its engine, its checker and its code. A page can have several.
-import { button, isWide, make, onEvent, put, say } from "../base/dom.js";
+import { button, isWide, make, onEvent, put, say, update } from "../base/dom.js";
 import { promptOf } from "../run/console.js";
+import { moreMenu } from "../run/more.js";
 import { helpButton, PageNotice } from "../run/page.js";
 import { RunTransport } from "../run/transport.js";
 import { RunView } from "../run/view.js";
 import { branchesOf } from "./branches.js";
 import { RunChecker } from "./checker.js";
 import { RunCode } from "./code.js";
+import { ConsolePanel } from "./console-panel.js";
 import { Stopped } from "./engine.js";
 import { EngineBackend } from "./engine-backend.js";
 import { RunPuzzle } from "./puzzle.js";
-import { openSettings } from "./settings.js";
-import { openShare } from "./share.js";
 import { algorithmOf, isFirstRun, puzzleOf } from "./site.js";
+import { allTopics, suggestionAfter } from "./topics.js";
 import { Valency } from "./valency.js";
 import { RunVariants } from "./variants.js";
 import { Work } from "./work.js";
@@ -23,11 +24,12 @@ import { Work } from "./work.js";
  */
 
 const SECONDS_TO_TAKE_OVER = 120;
-const IDLE = "Nothing more will happen by itself. Ask for an operation, start a node, deliver a held message, or go back.";
-const HOW_TO_STEER = "Nothing happens until you choose it. Click a message or an actor, or choose from the list.";
+const IDLE = "Nothing more will happen by itself.";
+const HOW_TO_STEER = "Nothing happens until you choose it. Click a message to deliver it, or right-click it for more.";
 const HOW_TO_WATCH = "Click an actor or a message. Drag a line between nodes to partition them.";
 const HELP = [
-  "Watch: the simulator runs the algorithm. Each card is an actor, and the bar under it is its next timer. Messages travel between the cards.",
+  "Watch: the simulator runs the algorithm. Each shape is an actor, its colour is its value, and the arc around it is its next timer. "
+    + "A crown marks a leader, horns a traitor, and a cross a node that is down. Click an actor for all of its state.",
   "Be the network: you choose each step, among all that the model checker would try. Settings allows more faults.",
   "In both, drag the slider back and do something else. That begins a branch, and the old one stays.",
 ];
@@ -51,26 +53,34 @@ export class RunPlayer extends HTMLElement {
   codeOpener = this.#code.opener;
   #puzzle = new RunPuzzle(this.backend, this.#checker, this.#view.offers);
   #valency = new Valency(this.backend, this.#view.state);
-  #settings = button("Settings", () => openSettings(this.backend), { "aria-keyshortcuts": "s" });
+  #settings = button("Settings", () =>
+    import("./settings.js").then(({ openSettings }) => openSettings(this.backend), error => this.notice.tell(error)), { "aria-keyshortcuts": "s" });
   #spec = button("Save as spec", () =>
     import("./spec.js").then(({ openSpecOfRoles }) => openSpecOfRoles(this.backend, this.#code), error => this.notice.tell(error)));
-  #runTools = make("div", { class: "buttons" });
+  #runTools = make("div", { class: "stack" });
+  #console = new ConsolePanel(this.#view.side, this.backend, () => Boolean(this.backend.frame?.play?.offers ?? this.backend.puzzle));
+  #suggestion = make("span");
   #how = make("p", { class: "hint" });
-  #ending = make("p", { class: "hint ending" });
+  #ending = make("span", { class: "ending" });
   #visits = 0;
 
   constructor() {
     super();
     const { backend } = this;
-    const { state, verdict, centre, extras, about, console, diagramOpener } = this.#view;
-    const share = button("Share", () => openShare(backend, this.#code, Boolean(state.hidden)), { "aria-keyshortcuts": "l" });
+    const { state, verdict, side, centre, extras, cluster, console, diagramOpener } = this.#view;
+    const transport = new RunTransport(backend);
+    const share = button("Share", () => import("./share.js")
+      .then(({ openShare }) => openShare(backend, this.#code, Boolean(state.hidden)), error => this.notice.tell(error)), { "aria-keyshortcuts": "l" });
     state.opener.ariaKeyShortcuts = "f";
-    put(this.#runTools, this.#settings, diagramOpener, state.opener, this.#spec);
-    put(this.bar, this.#variants, make("div", { class: "buttons" }, this.#runTools, this.#code.opener, share, helpButton(...HELP)));
-    about.after(this.#puzzle);
-    verdict.append(this.#ending, this.#code.whose, this.#checker);
+    put(this.#runTools, this.#variants.names, this.#settings, make("label", {}, "Speed ", transport.speed), cluster.grouping, cluster.fieldsOpener,
+      state.opener, diagramOpener, this.#spec);
+    put(this.bar, make("div", { class: "buttons" }, this.#code.opener, moreMenu(share, this.#runTools, helpButton(...HELP))));
+    side.prepend(this.#puzzle, this.#checker);
+    verdict.append(this.#code.whose);
     console.head.append(promptOf(backend));
-    centre.append(this.#how, new RunTransport(backend), branchesOf(backend));
+    cluster.actions.append(this.#variants, this.#console.opener);
+    this.#view.arrangeCalmly(transport, make("p", { class: "hint onward" }, this.#ending, " ", this.#suggestion), this.#how);
+    centre.append(branchesOf(backend));
     extras.append(this.#code);
     this.append(this.bar, this.notice, this.#view);
 
@@ -115,7 +125,8 @@ export class RunPlayer extends HTMLElement {
     if (showsFigure) this.#view.state.wantIfIllustrated();
     else this.#view.state.want(showsFigure ?? (editsCode ? false : undefined));
     this.#setPhase(needsCompiler ? "editing" : "loading");
-    const codeShown = this.#code.show(editsCode || (folder.kind === "model" && isWide.matches));
+    const isFromTextbook = folder.kind === "model" && !allTopics().some(topic => topic.opens === folder.name);
+    const codeShown = this.#code.show(editsCode || (isFromTextbook && isWide.matches));
     const [posed] = await Promise.all([puzzleOf(puzzle), needsCompiler && codeShown]);
     if (visit !== this.#visits) return false;
     this.#puzzle.pose(posed, !resumes && Boolean(saved?.branches?.some(moves => moves.length > 1)));
@@ -133,13 +144,17 @@ export class RunPlayer extends HTMLElement {
   /** @param {"loading" | "editing" | "running"} phase Before a run is open, only the code can be shown. */
   #setPhase(phase) {
     this.className = phase;
-    for (const part of [this.#variants, this.#runTools, this.#view.side, this.#view.centre]) part.hidden = phase !== "running";
+    for (const part of [this.#runTools, this.#view.centre]) part.hidden = phase !== "running";
+    this.#console.isAvailable = phase === "running";
   }
 
   /** @param {import("../run/backend.js").Frame} frame */
   #show({ about, play }) {
     const isSteered = play?.saved.setup.steered;
-    say(this.#ending, play?.ending ?? (!isSteered && play?.nextDue === undefined ? IDLE : ""));
+    const ending = play?.ending ?? (!isSteered && play?.nextDue === undefined && !play?.nextCommand ? IDLE : "");
+    const next = ending && !this.backend.puzzle ? suggestionAfter(play?.saved.setup.name ?? "") : undefined;
+    say(this.#ending, ending);
+    update(this.#suggestion, next, () => next && make("a", { href: next.href }, next.text));
     if (!about) return;
     this.#setPhase("running");
     this.#view.console.clear();
@@ -154,7 +169,7 @@ export class RunPlayer extends HTMLElement {
     if (!about) return;
     // A lesson's nodes have the roles of a real cluster, for which there are no variants and no checker.
     this.#checker.hidden = Boolean(saved?.setup.cluster);
-    for (const part of [this.#variants, this.#settings]) part.hidden = this.#checker.hidden || isRuleSecret;
+    for (const part of [this.#variants, this.#variants.names, this.#settings]) part.hidden = this.#checker.hidden || isRuleSecret;
     this.#spec.hidden = isRuleSecret || !about.hasRoles;
     this.#view.about.title = about.paper;
     put(this.#view.about,

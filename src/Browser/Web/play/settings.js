@@ -2,26 +2,13 @@
 import { field, openSheet } from "../base/dialogs.js";
 import { make, put } from "../base/dom.js";
 import { algorithmOf } from "./site.js";
+import { start } from "./variants.js";
 
 /** @typedef {import("./types.js").Setup} Setup */
 /** @typedef {import("./engine-backend.js").EngineBackend} Backend */
 
 const BUDGETS = { crashes: "how often a node may crash", drops: "how many messages may be lost", duplicates: "how many may be repeated" };
 const USERS = { calm: "calm: now and then", busy: "busy: as in lab simulate", none: "none: only you" };
-
-/** @type {(backend: Backend, saved: import("./types.js").Saved) => Promise<boolean>} Opens another run, which is no puzzle. */
-export async function start(backend, saved) {
-  const { puzzle } = backend;
-  backend.notice.tell();
-  backend.puzzle = undefined;
-  if (!await backend.open(saved)) {
-    backend.puzzle = puzzle;
-    return false;
-  }
-  if (saved.setup.steered || saved.branches) backend.pause();
-  else backend.playback.play();
-  return true;
-}
 
 /**
  * @param {string} name

@@ -53,3 +53,12 @@ export const puzzleAddress = name => `#puzzle/${disguiseOf(name)}`;
 /** @param {string} name Of a mutant. Its title states only the goal. */
 export const puzzleTitle = name => Object.values(index.featured).find(titles => titles[name])?.[name]
   ?? algorithmOf(name)?.puzzles.find(puzzle => puzzle.name === name)?.goal.split(/[.,]/)[0];
+
+/** @type {(name: string) => {href: string, text: string} | undefined} What to try when a run of this scenario has ended. */
+export function suggestionAfter(name) {
+  const topic = testsForRun(name).map(test => allTopics().find(test)).find(Boolean);
+  const [puzzle] = topic ? featuredOf(topic) : [];
+  const [lesson] = topic?.lessons ?? [];
+  if (puzzle) return { href: puzzleAddress(puzzle), text: `Next, a puzzle: ${puzzleTitle(puzzle)}` };
+  return lesson ? { href: `#lesson/${lesson}`, text: "Next, take the tour" } : undefined;
+}

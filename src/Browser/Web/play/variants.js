@@ -1,32 +1,47 @@
 // <run-variants> chooses which scenario or mutant runs, and who chooses its steps.
 import { button, make, put } from "../base/dom.js";
-import { start } from "./settings.js";
 import { puzzleOf } from "./site.js";
 
 /** @param {import("./types.js").Setup} setup */
 const keyOf = ({ name, steered }) => `${name} ${Boolean(steered)}`;
 
+/**
+ * Opens another run, which is no puzzle.
+ * @type {(backend: import("./engine-backend.js").EngineBackend, saved: import("./types.js").Saved) => Promise<boolean>}
+ */
+export async function start(backend, saved) {
+  const { puzzle } = backend;
+  backend.notice.tell();
+  backend.puzzle = undefined;
+  if (!await backend.open(saved)) {
+    backend.puzzle = puzzle;
+    return false;
+  }
+  if (saved.setup.steered || saved.branches) backend.pause();
+  else backend.playback.play();
+  return true;
+}
+
 export class RunVariants extends HTMLElement {
   /** @type {Map<string, import("./types.js").Saved>} The runs that were left for another scenario or mode, by name and mode. */
   #left = new Map();
-  #names = make("select", { "aria-label": "Scenario or mutant", "change": () => this.#switchTo() });
+  /** It is not a child, because few readers need it. */
+  names = make("select", { "aria-label": "Scenario or mutant", "change": () => this.#switchTo() });
   #watch = button("Watch", () => this.#switchTo(false));
   #steer = button("Be the network", () => this.#switchTo(true));
-  #modes = make("div", { "class": "joined", "role": "group", "aria-label": "Who chooses the steps" }, this.#watch, this.#steer);
   #backend;
 
   /** @param {import("./engine-backend.js").EngineBackend} backend */
   constructor(backend) {
     super();
     this.#backend = backend;
-    this.append(this.#names, this.#modes);
+    this.append(this.#watch, this.#steer);
     backend.frames.add(({ about, play }) => {
       if (!about || !play) return;
       const { setup } = play.saved;
-      put(this.#names, about.variants.map(name => make("option", { selected: name === setup.name }, name)));
-      this.#modes.hidden = !about.hasRoles;
-      this.#watch.ariaCurrent = String(!setup.steered);
-      this.#steer.ariaCurrent = String(Boolean(setup.steered));
+      put(this.names, about.variants.map(name => make("option", { selected: name === setup.name }, name)));
+      this.#watch.hidden = !about.hasRoles || !setup.steered;
+      this.#steer.hidden = !about.hasRoles || Boolean(setup.steered);
     });
   }
 
@@ -46,7 +61,7 @@ export class RunVariants extends HTMLElement {
    */
   async #switchTo(steered = Boolean(this.#backend.saved?.setup.steered)) {
     const before = this.#backend.saved?.setup;
-    const name = this.#names.value;
+    const name = this.names.value;
     if (!before) return;
     try {
       const puzzle = await puzzleOf(name);
@@ -57,7 +72,7 @@ export class RunVariants extends HTMLElement {
     } catch (error) {
       this.#backend.notice.tell(error);
     }
-    this.#names.value = this.#backend.saved?.setup.name ?? name;
+    this.names.value = this.#backend.saved?.setup.name ?? name;
   }
 }
 

@@ -25,8 +25,14 @@ export class AkkaCluster extends HTMLElement {
     new ResizeObserver(() => this.#show(backend)).observe(this);
   }
 
+  /** @param {boolean} value */
+  set showsFields(value) {
+    this.#stage.showsFields = value;
+    this.#stage.redraw();
+  }
+
   /** @param {import("./backend.js").Backend} backend */
-  #show({ frame, scenario }) {
+  #show({ frame, scenario, commands }) {
     const { periods = [], load } = scenario ?? {};
     this.hidden = !frame?.akka;
     if (!frame?.akka) return;
@@ -36,6 +42,7 @@ export class AkkaCluster extends HTMLElement {
       () => chartsOf(frame, periods, width, { hasLatency: false }));
     say(this.#totals, load?.remark ?? " ");
     this.#stage.isCompact = !frame.isApplication;
+    this.#stage.canHeal = Boolean(commands?.find("partition", "heal"));
     this.#stage.show(frame.akka, viewOf(frame, scenario).sides);
   }
 }

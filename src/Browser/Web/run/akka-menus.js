@@ -4,14 +4,12 @@ import { closingButton, openMenu, openSheet } from "../base/dialogs.js";
 import { button, make, put } from "../base/dom.js";
 import { counted } from "../base/words.js";
 import { openActorMenu } from "./actor-menu.js";
+import { isStarved } from "./akka-frames.js";
 import { elementsOf, textOf } from "./output.js";
 
 /** @typedef {import("./backend.js").Backend} Backend */
 
 const MAX_ACTORS = 300;
-
-/** @type {(frame: import("./frames.js").Frame, node: string) => boolean} Only the frames of an application tell. */
-export const isStarved = ({ akka }, node) => akka?.starved?.includes(node) ?? false;
 
 /** @type {(headings: string[], rows: unknown[][]) => HTMLElement} */
 const tableOf = (headings, rows) => make("div", { class: "wide", tabindex: 0 }, make("table", {},

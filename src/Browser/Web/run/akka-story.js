@@ -2,9 +2,10 @@
 import { openSheet } from "../base/dialogs.js";
 import { button, make, update } from "../base/dom.js";
 import { shorten } from "../base/words.js";
+import { isStandalone, viewpointOf } from "./akka-frames.js";
 import { operationOf } from "./operation.js";
 import { elementsOf } from "./output.js";
-import { isStandalone, openWholeOutput } from "./program-console.js";
+import { openWholeOutput } from "./program-console.js";
 
 /** @typedef {import("./frames.js").AkkaLogLine} LogLine */
 
@@ -13,10 +14,6 @@ const MAX_LINES = 10_000;
 
 /** @param {LogLine} line Beside an event it has no room for its node's address, or for long lists of members. */
 const gistOf = ({ text }) => shorten(text.replace(/^Cluster Node \S+ - | \[Member\(.*/g, ""), 150);
-
-/** @param {import("./frames.js").AkkaSentence} sentence One that begins with a node of its side needs no more. */
-const viewpointOf = ({ side, text }) => side.length > 0 && !side.includes(text.replace(/^On /, "").split(/[ ,]/)[0])
-  && make("b", {}, `For ${side.join(", ")}: `);
 
 export class AkkaStory extends HTMLElement {
   #waits = make("div", { "class": "waits scroll", "tabindex": 0, "role": "group", "aria-label": "What the cluster is waiting for" });

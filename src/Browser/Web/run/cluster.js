@@ -1,13 +1,11 @@
 // <run-cluster> is the stage of a run, with its headline and its faults. What the reader does there becomes a command.
-import { button, make, onEvent, say, update } from "../base/dom.js";
+import { button, make, onEvent, put, say, update } from "../base/dom.js";
 import { shorten } from "../base/words.js";
 import { ActorStage } from "../stage/stage.js";
 import { viewOf } from "../stage/view.js";
 import { openActorMenu } from "./actor-menu.js";
-import { AkkaCluster } from "./akka-cluster.js";
-import { isStarved } from "./akka-menus.js";
+import { isStandalone, isStarved } from "./akka-frames.js";
 import { openMessageMenu } from "./message-menu.js";
-import { isStandalone } from "./program-console.js";
 
 /** @typedef {import("./backend.js").Backend} Backend */
 
@@ -16,17 +14,21 @@ export function stageOf(backend) {
   const stage = new ActorStage();
   backend.frames.add(frame => {
     const { scenario, motion } = backend;
-    if (motion && !frame.isApplication) stage.show(viewOf(frame, scenario), motion, scenario?.traits?.messages ?? []);
+    stage.canHeal = Boolean(backend.commands.find("partition", "heal"));
+    if (motion && !frame.isApplication) stage.show(viewOf(frame, scenario), motion);
   });
   backend.ticks.add(clock => stage.setClock(clock));
   return stage;
 }
 
 export class RunCluster extends HTMLElement {
-  #headline = make("h2", { "class": "headline", "aria-live": "polite" });
+  /** A page may move these four. */
+  headline = make("h2", { "class": "headline", "aria-live": "polite" });
+  actions = make("div", { class: "buttons" });
+  grouping = make("div", { "class": "joined", "role": "group", "aria-label": "Arrangement" });
+  fieldsOpener = button("Fields", () => this.showFields(this.fieldsOpener.ariaPressed !== "true"), { "aria-pressed": "false" });
   #byRole = button("by role", () => this.#arrange(false), { "aria-current": true });
   #byNode = button("by node", () => this.#arrange(true));
-  #grouping = make("div", { "class": "joined", "role": "group", "aria-label": "Arrangement" }, this.#byRole, this.#byNode);
   #kill = button("Kill the leader", () => this.#run("node", "kill", { nodes: this.#leader() }), { "aria-keyshortcuts": "k" });
   #onOldest = [
     button("Split off the oldest", () => this.#run("partition", "isolate", { nodes: this.#oldest() }), { class: "primary" }),
@@ -38,16 +40,33 @@ export class RunCluster extends HTMLElement {
   #rules = make("div", { class: "buttons rules" });
   #backend;
   #stage;
+  #akka;
 
-  /** @param {Backend} backend */
-  constructor(backend) {
+  /**
+   * @param {Backend} backend
+   * @param {import("./akka-cluster.js").AkkaCluster} [akka]
+   */
+  constructor(backend, akka) {
     super();
     this.#backend = backend;
     this.#stage = stageOf(backend);
-    const actions = [this.#kill, this.#onOldest, this.#add, this.#revive, this.#heal];
-    this.append(make("div", { class: "head" }, this.#headline, this.#grouping, actions), this.#stage, new AkkaCluster(backend), this.#rules);
+    this.#akka = akka;
+    put(this.grouping, this.#byRole, this.#byNode);
+    put(this.actions, this.#kill, this.#onOldest, this.#add, this.#revive, this.#heal);
+    const head = make("div", { class: "head" }, this.headline, this.grouping, this.fieldsOpener, this.actions);
+    put(this, head, this.#stage, akka, this.#rules);
     backend.frames.add(frame => this.#show(frame));
-    onEvent(this, "message", (flight, pill) => openMessageMenu(backend, flight, pill));
+    onEvent(this, "message", (flight, pill) => {
+      const isWaiting = backend.frame?.play?.offers && flight.commands?.includes("deliver");
+      if (isWaiting) backend.commands.steer("deliver", { message: flight.id });
+      else openMessageMenu(backend, flight, pill);
+    });
+    onEvent(this, "message-menu", (flight, pill) => openMessageMenu(backend, flight, pill));
+    onEvent(this, "take", move => {
+      backend.pause();
+      backend.tryTo({ do: "take", move });
+    });
+    onEvent(this, "heal", () => this.#run("partition", "heal"));
     onEvent(this, "actor", (address, card) => openActorMenu(backend, address, card));
     onEvent(this, "sever", ({ links, groups }) => {
       const add = backend.frame?.cuts.length ? true : undefined;
@@ -56,17 +75,30 @@ export class RunCluster extends HTMLElement {
     });
   }
 
+  /** The faults of an Akka cluster that a first screen does without. A page may move them. */
+  get rarerActions() {
+    return [this.#onOldest[1], this.#add];
+  }
+
+  /** @param {boolean} isWanted */
+  showFields(isWanted) {
+    this.fieldsOpener.ariaPressed = String(isWanted);
+    this.#stage.showsFields = isWanted;
+    if (this.#akka) this.#akka.showsFields = isWanted;
+  }
+
   /** @param {import("./backend.js").Frame} frame */
   #show(frame) {
     const { scenario, commands } = this.#backend;
     const { actors, cuts } = viewOf(frame, scenario);
     const leader = this.#leader();
     const who = leader ? `${leader} leads, ` : scenario?.hasLeaders ? "No leader, " : "";
-    say(this.#headline, `${who}${this.#backend.nodesThatAre("running").length} of ${frame.nodes.length} ${frame.isApplication ? "running" : "up"}`);
+    say(this.headline, `${who}${this.#backend.nodesThatAre("running").length} of ${frame.nodes.length} ${frame.isApplication ? "running" : "up"}`);
     this.#stage.hidden = Boolean(frame.isApplication);
     this.#add.hidden = !frame.isApplication || isStandalone(frame.akka) || !commands.find("node", "add");
     for (const action of this.#onOldest) Object.assign(action, { hidden: this.#add.hidden, disabled: !this.#oldest() });
-    this.#grouping.hidden = actors.every(actor => actor.isMain);
+    this.grouping.hidden = actors.every(actor => actor.isMain);
+    this.fieldsOpener.hidden = !actors.some(actor => actor.face) && (!frame.akka || isStandalone(frame.akka));
     this.#kill.hidden = !scenario?.hasLeaders || !commands.find("node", "kill");
     this.#kill.disabled = !leader;
     this.#revive.hidden = !commands.find("node", "start");

@@ -1,10 +1,10 @@
 // The view of a run as a lesson uses it: the stage, one sentence under it, and a slider over the pictures of the step.
 import { button, make, put, say, update } from "../base/dom.js";
 import { seconds } from "../base/words.js";
+import { viewWithAkka } from "./akka-view.js";
 import { ShotBackend } from "./shots.js";
 import { figureIn } from "./spotlight.js";
 import { outcomeOf } from "./steps.js";
-import { RunView } from "./view.js";
 
 /** @typedef {import("./shots.js").Shot} Shot */
 /** @typedef {{title?: string, isStepped: boolean}} FigureWish */
@@ -41,9 +41,10 @@ export class LessonStage {
   /** @param {(number: number) => Promise<Shot>} fetch */
   constructor(fetch) {
     this.backend = new ShotBackend(fetch);
-    this.view = new RunView(this.backend);
+    this.view = viewWithAkka(this.backend);
     const { side, centre, verdict, state } = this.view;
     this.view.classList.add("tour", "blank");
+    this.view.cluster.showFields(true); // Lessons speak of them.
     verdict.dataset.part = "verdict";
     put(side);
     this.controls.append(state.opener);

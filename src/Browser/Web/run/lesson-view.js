@@ -1,6 +1,5 @@
 // The words of a lesson's step, on the live page and in the playground.
 import { button, make } from "../base/dom.js";
-import { inkOf } from "../stage/card.js";
 import { elementsOf } from "./output.js";
 
 /**
@@ -33,12 +32,12 @@ import { elementsOf } from "./output.js";
 /** @param {number} choice */
 export const letterOf = choice => String.fromCharCode(97 + choice);
 
-/** @type {(text: string, kinds?: string[]) => unknown} With **terms** in bold, and `names` as code. A message has its colour of the stage. */
+/** @type {(text: string, kinds?: string[]) => unknown} With **terms** in bold, and `names` as code. The name of a message is bold too. */
 export const prose = (text, kinds = []) => text.split(/(\*\*.+?\*\*|`.+?`)/).map((piece, place) => {
   if (place % 2 === 0) return piece;
   if (piece.startsWith("*")) return make("b", {}, piece.slice(2, -2));
   const name = piece.slice(1, -1);
-  return kinds.includes(name) ? make("b", { class: `message ${inkOf(kinds.indexOf(name))}` }, name) : make("code", {}, name);
+  return kinds.includes(name) ? make("b", {}, name) : make("code", {}, name);
 });
 
 /** @type {(lesson: Lesson, right: number, kinds?: string[]) => unknown} */

@@ -2,6 +2,7 @@
 import { openSheet } from "../base/dialogs.js";
 import { button, make, update } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
+import { isWithinReach } from "./more.js";
 
 /** The one line in which a page tells what went wrong. */
 export class PageNotice extends HTMLElement {
@@ -29,8 +30,8 @@ export function headerOf(home, ...children) {
     manual && make("a", { href: manual }, "Manual"));
 }
 
-/** The buttons in view that have a key. */
-const keyed = () => [...document.querySelectorAll("button")].filter(control => control.ariaKeyShortcuts && control.offsetParent);
+/** The buttons within reach that have a key. */
+const keyed = () => [...document.querySelectorAll("button")].filter(control => control.ariaKeyShortcuts && isWithinReach(control));
 
 /** @param {(key: string) => HTMLElement | null} [otherTarget] What a key clicks that no button has. */
 export function listenToKeys(otherTarget) {
@@ -46,10 +47,10 @@ export function listenToKeys(otherTarget) {
 }
 
 /** @param {string[]} paragraphs They stand above the list of keys. */
-export const helpButton = (...paragraphs) => button("?", () => openSheet("Help",
+export const helpButton = (...paragraphs) => button("Help", () => openSheet("Help",
   paragraphs.map(text => make("p", {}, text)),
   make("table", {}, keyed().map(({ ariaKeyShortcuts, ariaLabel, textContent }) =>
     make("tr", {}, make("td", {}, make("kbd", {}, ariaKeyShortcuts)), make("td", {}, ariaLabel ?? textContent)))),
-), { "aria-keyshortcuts": "?", "aria-label": "Help" });
+), { "aria-keyshortcuts": "?" });
 
 customElements.define("page-notice", PageNotice);

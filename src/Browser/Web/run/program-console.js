@@ -2,14 +2,12 @@
 // With a cluster the stage needs the room, so the output is in the story's list, and only the controls are here.
 import { openSheet } from "../base/dialogs.js";
 import { button, make, put, update } from "../base/dom.js";
+import { isStandalone } from "./akka-frames.js";
 import { elementsOf } from "./output.js";
 
 /** @typedef {import("./backend.js").Backend & {playback?: import("./playback.js").Playback}} Backend */
 
 const WHAT_FINISH_DOES = "Ends all faults, waits for the nodes, and checks the whole history, as lab simulate does";
-
-/** @param {import("./frames.js").AkkaFrame | undefined} akka Whether it is a program of which no node is in a cluster. */
-export const isStandalone = akka => Boolean(akka?.program) && Boolean(akka?.nodes.every(node => node.isStandalone));
 
 /** @type {(backend: Backend) => Promise<void>} */
 export async function openWholeOutput({ commands }) {

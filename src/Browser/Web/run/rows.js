@@ -1,6 +1,6 @@
 // The rows that an algorithm makes of its state, grouped by name so that nodes can be compared.
 import { make } from "../base/dom.js";
-import { inkOf } from "../stage/card.js";
+import { inkOf } from "../stage/inks.js";
 
 /** @typedef {Partial<import("./backend.js").Row> & Pick<import("./backend.js").Row, "cells"> & {node: string, life: string}} NodeRow */
 /** @typedef {NodeRow["cells"][number]} Cell */

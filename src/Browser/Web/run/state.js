@@ -10,6 +10,7 @@ export class RunState extends HTMLElement {
   opener = button("Figure", () => this.want(Boolean(this.hidden)));
   figures = new FigureTabs();
   #rows = make("div", { "class": "groups scroll", "tabindex": 0, "data-empty": "Nothing yet." });
+  #widener = button("More figures", () => this.want(true), { class: "widener" });
   #legend = make("p", { class: "hint legend" });
   /** @type {import("./row-tree.js").Items} */
   #remembered = new Map();
@@ -26,7 +27,7 @@ export class RunState extends HTMLElement {
     super();
     this.#backend = backend;
     this.className = "panel";
-    this.append(this.figures, this.#rows, this.#legend);
+    this.append(this.#widener, this.figures, this.#rows, this.#legend);
     backend.frames.add(({ about }) => {
       if (about) this.#remembered.clear();
       if (about || backend.isLive) this.#isNeeded = this.#needsPanel();
@@ -73,6 +74,8 @@ export class RunState extends HTMLElement {
     this.opener.ariaPressed = String(!this.hidden);
     this.#backend.wantFigures(isShown);
     if (this.hidden) return;
+    // A panel that nobody has asked for shows its first figure alone.
+    this.#widener.hidden = this.#isWanted !== undefined || this.#wantsFigures || this.#backend.isLive || figures.length === 0;
     this.figures.show(figures, frame?.nodes.length ? "State" : undefined);
     this.classList.toggle("program", Boolean(frame?.isProgram));
     say(this.#legend, scenario?.legend);

@@ -8,6 +8,8 @@ export class RunTransport extends HTMLElement {
   steps = make("div", { class: "joined" },
     button("Back", () => this.#step("back"), { "aria-keyshortcuts": "ArrowLeft" }),
     button("Step", () => this.#step("step"), { "aria-keyshortcuts": "ArrowRight" }));
+  speed = make("select", { "aria-label": "Speed", "change": () => { this.#backend.playback.speed = Number(this.speed.value); } },
+    Object.entries(SPEEDS).map(([name, value]) => make("option", { value, selected: value === 1 }, name)));
   #play = button("Play", () => this.#toggle(), { "class": "primary", "aria-keyshortcuts": "p" });
   #slider = make("input", { "type": "range", "min": 0, "max": 0, "aria-label": "The moment that is shown", "input": () => this.#slide() });
   #events = new RunEvents();
@@ -20,12 +22,13 @@ export class RunTransport extends HTMLElement {
   constructor(backend) {
     super();
     this.#backend = backend;
-    const speed = make("select", { "aria-label": "Speed", "change": () => { backend.playback.speed = Number(speed.value); } },
-      Object.entries(SPEEDS).map(([name, value]) => make("option", { value, selected: value === 1 }, name)));
     this.className = "head";
-    this.append(this.#play, this.steps, speed, make("div", { class: "track" }, this.#slider, this.#events), this.#clock);
+    this.append(this.#play, this.steps, this.speed, make("div", { class: "track" }, this.#slider, this.#events), this.#clock);
     backend.frames.add(frame => this.#show(frame));
-    backend.ticks.add(() => say(this.#play, backend.playback.isPlaying ? "Pause" : "Play"));
+    backend.ticks.add(() => {
+      say(this.#play, backend.playback.isPlaying ? "Pause" : "Play");
+      this.classList.toggle("playing", backend.playback.isPlaying);
+    });
     onEvent(this.#events, "jump", ({ at }) => {
       this.#slider.valueAsNumber = at;
       this.#slide();

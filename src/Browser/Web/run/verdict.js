@@ -14,7 +14,7 @@ function headlineOf([first, ...others], time) {
   switch (first?.standing) {
     case "broken": return count === 1 ? first.headline ?? `${first.name} is broken` : `${count} properties are broken`;
     case "notJudged": return `${count === 1 ? `${first.name}: not` : "Not"} judged${time && ` since ${time}`}`;
-    case "holds": return count === 1 ? `${first.name} holds` : `${count} properties hold`;
+    case "holds": return `Nothing has broken: ${count === 1 ? "1 property holds" : `${count} properties hold`}`;
     default: return "Not judged";
   }
 }

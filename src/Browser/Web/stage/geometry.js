@@ -8,7 +8,9 @@
 
 /** Keeps the two directions of a link apart. */
 const LANE = 6;
-const MIN_LENGTH = 56;
+/** In pixels, and as a share of a narrow floor. A shorter way has no room for a message. */
+const MIN_LENGTH = 96;
+const MIN_SHARE = 0.1;
 const PROBES = [0.15, 0.3, 0.4, 0.5, 0.6, 0.7, 0.85];
 
 /** @type {(one: Size, other: Size) => boolean} */
@@ -97,10 +99,11 @@ export class Floor {
   route(from, to) {
     const ways = from === to ? [] : [straight(from, to)];
     if (2 * Math.abs(to.x - from.x) > from.width + to.width) ways.push(across(from, to));
-    const direct = ways.filter(([start, , , end]) => Math.hypot(end.x - start.x, end.y - start.y) > MIN_LENGTH);
+    const minLength = Math.min(MIN_LENGTH, MIN_SHARE * this.width);
+    const direct = ways.filter(([start, , , end]) => Math.hypot(end.x - start.x, end.y - start.y) > minLength);
     /** @param {Curve} curve */
     const hidden = curve => PROBES.filter(part => !this.isFree({ ...along(curve, part), width: 4, height: 4 })).length;
-    return [...direct, this.#arc(from, to, "x", 1), this.#arc(from, to, "y", -1), this.#arc(from, to, "y", 1)]
+    return [...direct, this.#arc(from, to, "x", -1), this.#arc(from, to, "x", 1), this.#arc(from, to, "y", -1), this.#arc(from, to, "y", 1)]
       .reduce((best, curve) => hidden(curve) < hidden(best) ? curve : best);
   }
 

@@ -1,35 +1,28 @@
-// Arranges cards in columns, rows or a ring. The browser lays those out, so no card covers another.
-import { make } from "../base/dom.js";
+// Arranges actors in columns, rows or a ring. The browser lays those out, so no actor covers another.
+import { button, make } from "../base/dom.js";
 
 /**
  * @typedef {import("./view.js").View} View
  * @typedef {import("./view.js").Actor} Actor
  */
 
-/** In pixels: the least that a column needs, and what logs and the wires between them add. */
-const COLUMN = 160;
-const LOGS = 430;
+/** In pixels: the least that a column needs, what logs and the wires between them add, and the most that a phone has. */
+const COLUMN = 170;
+const LOGS = 380;
+const PHONE = 520;
 
 /**
  * @param {View} view
  * @param {number} width
  */
 export function shapeOf({ layout, roles, actors }, width) {
-  if (layout === "Automatic" && actors.every(actor => actor.isMain)) return "ring";
-  const bare = roles.filter(role => actors.every(actor => actor.role !== role || (actor.fields.length === 0 && !actor.status)));
-  const needed = (roles.length - bare.length / 2) * COLUMN + (actors.some(actor => actor.log) ? LOGS : 0);
+  if ((layout === "Automatic" || layout === "Ring") && actors.every(actor => actor.isMain)) return "ring";
+  const needed = roles.length * COLUMN + (actors.some(actor => actor.log) ? LOGS : 0);
   return layout === "Rows" || needed > width ? "rows" : "columns";
 }
 
-/**
- * @param {View} view
- * @param {number} width
- * @returns {string} The class that sizes the cards.
- */
-export function densityOf({ sides, actors }, width) {
-  if (sides.flat().length > 5) return "crowded";
-  return actors.length <= 6 && width > 5.5 * COLUMN ? "roomy" : "";
-}
+/** @type {(width: number) => string[]} The classes that size the actors, the largest first. A phone scrolls, so anything would fit there. */
+export const sizesFor = width => ["large", "medium", "small", "tiny"].slice(width < PHONE ? 2 : 0);
 
 /**
  * @param {Element[]} items
@@ -44,12 +37,16 @@ function ringOf(items) {
   return rows;
 }
 
+/** @param {(() => void) | undefined} heal Undefined if the reader cannot end the partition. */
+export const divideOf = heal => make("div", { class: "divide" }, heal ? button("partition: click to heal", heal) : make("span", {}, "partition"));
+
 /**
  * @param {View} view
  * @param {string} shape One of shapeOf, or "nodes".
  * @param {(actor: Actor) => Element} cardOf
+ * @param {(() => void) | undefined} heal
  */
-export function arrange({ sides, roles, actors }, shape, cardOf) {
+export function arrange({ sides, roles, actors }, shape, cardOf, heal) {
   /** @type {(nodes: string[]) => Element[][]} */
   const byRole = nodes => roles.map(role => actors.filter(actor => actor.role === role && nodes.includes(actor.node)).map(cardOf));
 
@@ -61,7 +58,7 @@ export function arrange({ sides, roles, actors }, shape, cardOf) {
   }
 
   return sides.map((nodes, place) => [
-    place > 0 && make("div", { class: "divide" }, make("span", {}, "partition")),
+    place > 0 && divideOf(heal),
     make("div", { "class": `side ${shape}`, "data-nodes": nodes.join() }, linesOf(nodes).map(line => make("div", { class: "line" }, line))),
   ]);
 }

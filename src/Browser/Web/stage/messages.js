@@ -1,8 +1,8 @@
 // The messages on a stage. Each says what it carries where there is room, and is a dot where there is none.
 import { draw, make } from "../base/dom.js";
 import { shorten } from "../base/words.js";
-import { inkOf } from "./card.js";
 import { along, pathOf } from "./geometry.js";
+import { inkIn } from "./inks.js";
 
 /**
  * @typedef {import("../run/backend.js").Flight} HeldFlight
@@ -50,17 +50,17 @@ export class Messages {
 
   /**
    * @param {Flight[]} flights In the order of their arrival.
-   * @param {string[]} kinds All of the scenario, so that each keeps its colour.
+   * @param {import("./inks.js").Inks} inks A message has the colour of the value that it carries.
    * @param {(from: string, to: string) => Curve | undefined} route
    */
-  show(flights, kinds, route) {
+  show(flights, inks, route) {
     const before = this.#drawn;
     this.#drawn = new Map();
     for (const flight of flights) {
       const curve = route(flight.message.key.from, flight.message.to);
       const key = JSON.stringify([flight.id, flight.message]);
       if (!curve || this.#drawn.has(key)) continue;
-      const drawn = Object.assign(before.get(key) ?? this.#add(flight, kinds), { flight, curve });
+      const drawn = Object.assign(before.get(key) ?? this.#add(flight, inks), { flight, curve });
       drawn.wire.setAttribute("d", pathOf(curve));
       this.#drawn.set(key, drawn);
       before.delete(key);
@@ -96,19 +96,24 @@ export class Messages {
 
   /**
    * @param {Flight} flight
-   * @param {string[]} kinds
+   * @param {import("./inks.js").Inks} inks
    * @returns {Drawn}
    */
-  #add(flight, kinds) {
+  #add(flight, inks) {
     const { name, label, key, to, isLie, lostTo } = flight.message;
-    const looks = `${isLie ? "bad lie" : inkOf(kinds.indexOf(name))}${lostTo ? " lost" : ""}${flight.waitsForDisk ? " unsent" : ""}`;
+    const looks = `${isLie ? "bad lie" : inkIn(label ?? "", inks) ?? "dim"}${lostTo ? " lost" : ""}${flight.waitsForDisk ? " unsent" : ""}`;
     const text = make("span", {}, isLie && "lie: ", shorten(label ?? name, MAX_LETTERS));
     const title = `${name} from ${key.from} to ${to}`;
     const click = () => pill.dispatchEvent(new CustomEvent("message", { bubbles: true, detail: drawn.flight }));
+    /** @param {Event} event */
+    const contextmenu = event => {
+      event.preventDefault();
+      pill.dispatchEvent(new CustomEvent("message-menu", { bubbles: true, detail: drawn.flight }));
+    };
     /** @type {HTMLElement} */
     const pill = flight.isSample
       ? make("span", { "class": `flight ${looks}`, "aria-hidden": "true" }, text)
-      : make("button", { "class": `flight ${looks}`, "aria-label": `${title}: ${text.textContent}`, title, click }, text);
+      : make("button", { "class": `flight ${looks}`, "aria-label": `${title}: ${text.textContent}`, title, click, contextmenu }, text);
     pill.dataset.message = name;
     const drawn = { flight, pill, wire: draw("path", { class: looks }) };
     this.pills.append(pill);

@@ -1,40 +1,63 @@
 // <actor-stage> draws actors and the messages between them. It knows no back end and no page, so a page can have several.
-// It sends the events "actor", "message" and "sever" when the reader clicks or drags.
+// It sends the events "actor", "message", "message-menu", "take", "sever" and "heal" when the reader clicks or drags.
 import { calm, draw, make, put, update } from "../base/dom.js";
-import { fillCard, logWindowOf } from "./card.js";
-import { around, Floor, overlap, pathOf } from "./geometry.js";
+import { drawActor } from "./actor.js";
+import { Forks } from "./forks.js";
+import { around, Floor } from "./geometry.js";
+import { inksOf } from "./inks.js";
 import { addKnife } from "./knife.js";
-import { arrange, densityOf, shapeOf } from "./layout.js";
+import { arrange, shapeOf, sizesFor } from "./layout.js";
+import { logWindowOf } from "./log.js";
 import { Messages } from "./messages.js";
+import { outcomesOf } from "./outcomes.js";
+import { Overlay } from "./overlay.js";
 
 /**
  * @typedef {import("./view.js").View} View
  * @typedef {import("./view.js").Actor} Actor
  * @typedef {import("./geometry.js").Size} Size
+ * @typedef {import("./overlay.js").Placed} Placed
  * @typedef {Pick<import("../run/backend.js").Time, "now" | "slow" | "timers"> & {flights: import("./messages.js").Flight[], horizon?: number}} Motion
  *   With `slow`, the stage moves on by itself, for `horizon` milliseconds at most.
  */
 
 const USUAL_HORIZON_MS = 500;
+/** In pixels. Arrows end outside the arc of a timer. */
+const AROUND_SHAPE = 9;
 
 /** @param {string} id */
-const arrowhead = id => draw("marker", { id, viewBox: "0 0 8 8", refX: 8, refY: 4, markerWidth: 6, markerHeight: 6, orient: "auto" },
+const arrowhead = id => draw("marker", { id, viewBox: "0 0 8 8", refX: 8, refY: 4, markerWidth: 11, markerHeight: 11, markerUnits: "userSpaceOnUse", orient: "auto" },
   draw("path", { d: "M0 0L8 4L0 8z" }));
 
+/** @type {(actor: Placed, other: Placed) => Size} An arrow ends at the shape, or at the words if it would cross those. */
+function endOf(actor, other) {
+  const hasWordsAtRight = actor.whole.x > actor.x + AROUND_SHAPE;
+  const [right, down] = [other.x - actor.x, other.y - actor.y];
+  const crossesWords = hasWordsAtRight ? right > Math.abs(down) : down > Math.abs(right);
+  return crossesWords ? actor.whole : actor;
+}
+
 export class ActorStage extends HTMLElement {
+  /** Whether a click on a partition ends it. */
+  canHeal = false;
   #scene = make("div", { class: "scene" });
   #cast = make("div", { class: "cast" });
-  #outlines = draw("g");
-  #labels = make("div");
+  #forks = new Forks();
+  #outcomes = make("div", { class: "outcomes" });
+  #overlay = new Overlay();
   #messages = new Messages();
   #resizes = new ResizeObserver(() => {
     this.#width = this.clientWidth;
+    this.#sizes = [];
     requestAnimationFrame(() => this.#draw());
   });
+  /** With all that a label must not cover. */
   #floor = new Floor(0, 0, []);
+  /** With all that an arrow should not pass under. */
+  #obstacles = new Floor(0, 0, []);
   /** @type {Map<string, HTMLElement>} By address. */
   #cards = new Map();
-  /** @type {(Size & Actor)[]} */
+  /** @type {Placed[]} */
   #placed = [];
   /** @type {Map<string, import("./geometry.js").Curve>} */
   #routes = new Map();
@@ -42,8 +65,9 @@ export class ActorStage extends HTMLElement {
   #view;
   /** @type {Motion} */
   #motion = { now: 0, flights: [], timers: [] };
-  /** @type {string[]} */
-  #kinds = [];
+  /** @type {string[]} The size of the actors, and the smaller ones. They grow again only in another arrangement, so they do not flicker. */
+  #sizes = [];
+  #showsFields = false;
   #isByNode = false;
   #isStale = false;
   #width = 0;
@@ -55,9 +79,9 @@ export class ActorStage extends HTMLElement {
     if (this.#scene.isConnected) return;
     const knife = addKnife(this.#scene, () => this.#placed.filter(actor => actor.isMain));
     const id = `arrowhead-${Math.random()}`; // a browser draws no marker that lies in another, hidden stage
-    for (const arrows of [this.#outlines, this.#messages.wires]) arrows.setAttribute("marker-end", `url(#${id})`);
-    const wires = draw("svg", { "aria-hidden": "true" }, arrowhead(id), this.#outlines, this.#messages.wires, knife);
-    put(this.#scene, wires, this.#cast, this.#labels, this.#messages.pills);
+    for (const arrows of [this.#overlay.lines, this.#messages.wires]) arrows.setAttribute("marker-end", `url(#${id})`);
+    const wires = draw("svg", { "aria-hidden": "true" }, arrowhead(id), this.#overlay.lines, this.#messages.wires, knife);
+    put(this.#scene, wires, this.#cast, this.#overlay.labels, this.#messages.pills);
     this.append(this.#scene);
   }
 
@@ -71,14 +95,19 @@ export class ActorStage extends HTMLElement {
     this.#draw();
   }
 
+  /** @param {boolean} value Whether an actor shows its fields even if it has a face. */
+  set showsFields(value) {
+    this.#showsFields = value;
+    this.#sizes = [];
+    this.#draw();
+  }
+
   /**
    * @param {View} view
    * @param {Motion} motion
-   * @param {string[]} kinds The names of all messages of the scenario.
    */
-  show(view, motion, kinds) {
+  show(view, motion) {
     this.#view = view;
-    this.#kinds = kinds;
     this.#motion = motion;
     this.#shownAt = performance.now();
     this.#isStale = true;
@@ -97,16 +126,34 @@ export class ActorStage extends HTMLElement {
     this.#isStale = false;
     this.#width ||= this.clientWidth;
     if (!view || !this.#width) return;
-    const logWindow = logWindowOf(view.actors);
     const shape = this.#isByNode ? "nodes" : shapeOf(view, this.#width);
-    this.#cast.className = `cast ${densityOf(view, this.#width)}`;
-    update(this.#cast, [shape, view.sides, view.roles, view.actors.map(actor => actor.address)],
-      () => arrange(view, shape, actor => this.#cardOf(actor)));
-    for (const actor of view.actors) fillCard(this.#cardOf(actor), actor, logWindow);
+    const style = { logWindow: logWindowOf(view.actors, shape === "columns" ? this.#width : 0), showsFields: this.#showsFields };
+    const heal = this.canHeal ? () => this.dispatchEvent(new CustomEvent("heal", { bubbles: true })) : undefined;
+    const [hasForks, hasOutcomes] = [view.actors.some(actor => actor.branch), Boolean(view.outcomes)];
+    update(this.#cast, [shape, view.sides, view.roles, view.actors.map(actor => actor.address), this.canHeal, hasForks, hasOutcomes], () => {
+      this.#sizes = [];
+      return [hasForks && this.#forks.element, arrange(view, shape, actor => this.#cardOf(actor), heal), hasOutcomes && this.#outcomes];
+    });
+    this.#forks.show(view.actors, this.#width);
+    update(this.#outcomes, view.outcomes, () => view.outcomes && outcomesOf(view.outcomes));
+    for (const actor of view.actors) drawActor(this.#cardOf(actor), actor, style);
+    this.#fit();
     this.#measure(view);
-    this.#outline(view);
-    this.#messages.show(this.#motion.flights, this.#kinds, (from, to) => this.#route(from, to));
+    /** @type {(from: string, to: string) => import("./geometry.js").Curve | undefined} */
+    const route = (from, to) => this.#route(from, to);
+    this.#overlay.show(view, this.#placed, this.#floor, route);
+    this.#messages.show(this.#motion.flights, inksOf(view.actors), route);
     this.#move();
+  }
+
+  /** Takes the largest size at which the stage need not scroll. */
+  #fit() {
+    if (this.#sizes.length === 0) this.#sizes = sizesFor(this.#width);
+    this.#cast.className = `cast ${this.#sizes[0]}`;
+    while (this.#sizes.length > 1 && (this.scrollHeight > this.clientHeight + 1 || this.scrollWidth > this.clientWidth + 1)) {
+      this.#sizes.shift();
+      this.#cast.className = `cast ${this.#sizes[0]}`;
+    }
   }
 
   /**
@@ -129,8 +176,15 @@ export class ActorStage extends HTMLElement {
       const { x, y, width, height } = element.getBoundingClientRect();
       return { x: x - scene.x + width / 2, y: y - scene.y + height / 2, width, height };
     }
-    this.#placed = actors.map(actor => ({ ...actor, ...sizeOf(this.#cardOf(actor)) }));
-    this.#floor = new Floor(scene.width, scene.height, [...this.#placed, ...[...this.querySelectorAll(".divide span")].map(sizeOf)]);
+    /** @param {string} selector */
+    const sizesOf = selector => [...this.#cast.querySelectorAll(selector)].map(sizeOf);
+    this.#placed = actors.map(actor => {
+      const [body, label] = [...this.#cardOf(actor).children].map(sizeOf);
+      const shape = around([body], AROUND_SHAPE);
+      return { ...actor, ...shape, whole: around([shape, label], 0) };
+    });
+    this.#obstacles = new Floor(scene.width, scene.height, [...this.#placed, ...sizesOf(".log, .logged .label, .forks")]);
+    this.#floor = new Floor(scene.width, scene.height, sizesOf(".body, .mark, .label, .log, .divide > *, .block, .tips, .outcomes > *"));
     this.#routes.clear();
   }
 
@@ -147,28 +201,11 @@ export class ActorStage extends HTMLElement {
   #route(from, to) {
     const link = `${from}>${to}`;
     const receiver = this.#find(to);
-    if (receiver && !this.#routes.has(link)) this.#routes.set(link, this.#floor.route(this.#find(from) ?? receiver, receiver));
-    return this.#routes.get(link);
-  }
-
-  /** @param {View} view */
-  #outline({ groups, cuts }) {
-    const broken = cuts.map(cut => cut.split(">")).map(([from, to]) => this.#route(from, to));
-    put(this.#outlines, broken.map(curve => curve && draw("path", { class: "bad lost", d: pathOf(curve) })));
-    put(this.#labels);
-    for (const [depth, { label, ink, members }] of groups.entries()) {
-      const inside = this.#placed.filter(actor => members.includes(actor.address));
-      if (inside.length === 0) continue;
-      const hasStrangers = this.#placed.some(actor => !inside.includes(actor) && overlap(actor, around(inside, 0)));
-      const boxes = (hasStrangers ? inside.map(actor => [actor]) : [inside]).map(together => around(together, 7 + 6 * depth));
-      this.#outlines.append(...boxes.map(({ x, y, width, height }) =>
-        draw("rect", { class: ink, x: x - width / 2, y: y - height / 2, width, height, rx: 14 })));
-      const text = this.#labels.appendChild(make("b", { class: `outline ${ink}` }, label));
-      const edges = boxes.flatMap(({ x, y, height }) => [-1, 1].map(sign => ({ x, y: y + sign * (height + text.offsetHeight) / 2 })));
-      const place = this.#floor.take(edges, { width: text.offsetWidth, height: text.offsetHeight });
-      if (place) text.style.translate = `calc(${place.x}px - 50%) calc(${place.y}px - 50%)`;
-      else text.remove();
+    if (receiver && !this.#routes.has(link)) {
+      const sender = this.#find(from) ?? receiver;
+      this.#routes.set(link, this.#obstacles.route(endOf(sender, receiver), endOf(receiver, sender)));
     }
+    return this.#routes.get(link);
   }
 
   #move() {
@@ -179,8 +216,9 @@ export class ActorStage extends HTMLElement {
     for (const actor of this.#placed) {
       const timer = timers.find(armed => armed.role === actor.address);
       const card = this.#cardOf(actor);
-      card.title = timer ? `The bar is its timer “${timer.name}”.` : "";
-      card.style.setProperty("--timer", String(timer ? Math.min(1, Math.max(0, (timer.due - time) / (timer.length || 1))) : 0));
+      card.title = timer ? `The arc is its timer “${timer.name}”.` : "";
+      const left = timer ? Math.min(1, Math.max(0, (timer.due - time) / (timer.length || 1))) : 0;
+      /** @type {HTMLElement} */ (card.firstElementChild).style.setProperty("--timer", String(left));
     }
     cancelAnimationFrame(this.#animation);
     if (slow && passed < horizon && !calm.matches) this.#animation = requestAnimationFrame(() => this.#move());

@@ -1,4 +1,7 @@
 // What the stage shows, read from a frame of any back end.
+import { shorten } from "../base/words.js";
+
+const MAX_PROMPT = 28;
 
 /**
  * @typedef {import("../run/frames.js").ActorFrame} ActorFrame
@@ -7,10 +10,12 @@
  * @typedef {import("../run/frames.js").PartFrame} Part
  * @typedef {import("../run/frames.js").ScenarioFrame} Scenario
  * @typedef {import("../run/frames.js").Frame} Cluster
- * @typedef {ActorFrame & {address: string, node: string, life: string, isMain: boolean, leads: boolean, trouble?: string, log?: Row}} Actor
+ * @typedef {ActorFrame & {address: string, node: string, life: string, isMain: boolean, leads: boolean, trouble?: string,
+ *   log?: Row, branch?: Row}} Actor
  *   The main actor of a node stands for the node where no role is known.
- * @typedef {import("../run/frames.js").StageFrame & {actors: Actor[], sides: string[][], cuts: string[]}} View
- *   `cuts` are those within a side.
+ * @typedef {import("../run/frames.js").StageFrame} Stage
+ * @typedef {Stage & Required<Pick<Stage, "arrows">> & {actors: Actor[], sides: string[][], cuts: string[],
+ *   prompts: import("./overlay.js").Prompt[]}} View `cuts` are those within a side.
  */
 
 /**
@@ -33,6 +38,12 @@ function sidesOf({ nodes, cuts }) {
   return sides;
 }
 
+/** @type {(actor: ActorFrame, part: Part | undefined) => Pick<Actor, "log" | "branch">} */
+function rowOf(actor, part) {
+  const row = part?.rows?.find(({ name }) => name === actor.row);
+  return row?.cells.some(cell => cell.place) ? { branch: row } : { log: row };
+}
+
 /**
  * @param {{name: string, life: string}} node
  * @param {Part | undefined} part
@@ -51,10 +62,23 @@ function actorsOf({ name, life }, part, roles) {
     node: name,
     life,
     isMain: actor === main,
-    leads: actor === main && part?.leads !== undefined,
+    leads: actor.isLeader ?? (actor === main && part?.leads !== undefined),
     trouble: actor === main ? part?.trouble : undefined,
-    log: part?.rows?.find(row => row.name === actor.row),
+    ...rowOf(actor, part),
   }));
+}
+
+/**
+ * @param {import("../run/frames.js").OfferFrame[]} offers
+ * @returns {View["prompts"]} The timers and operations among them. One that can go several ways is left to the list of steps.
+ */
+function promptsIn(offers) {
+  const steps = offers.filter(({ kind }) => kind === "step");
+  return steps.filter(offer => steps.every(other => other === offer || other.about !== offer.about)).flatMap(({ move, turn }) => {
+    const [, timer, operation] = turn.what.match(/^\S+'s (.+) timer expires$|^\S+ is asked: (.+)/) ?? [];
+    const label = timer ? `Fire “${timer}”` : operation;
+    return label ? [{ address: turn.role, label: shorten(label, MAX_PROMPT), move }] : [];
+  });
 }
 
 /**
@@ -63,10 +87,11 @@ function actorsOf({ name, life }, part, roles) {
  * @returns {View}
  */
 export function viewOf(cluster, scenario) {
-  const { layout = "Automatic", roles = [], groups = [] } = scenario?.stage ?? {};
+  const { layout = "Automatic", roles = [], groups = [], arrows = [], outcomes } = scenario?.stage ?? {};
   const actors = cluster.nodes.flatMap(node => actorsOf(node, scenario?.parts.find(part => part.node === node.name), roles));
   const present = actors.map(actor => actor.role);
   const sides = sidesOf(cluster);
   const cuts = cluster.cuts.filter(cut => sides.some(side => cut.split(">").every(node => side.includes(node))));
-  return { layout, roles: [...new Set([...roles, ...present])].filter(role => present.includes(role)), groups, actors, sides, cuts };
+  const ordered = [...new Set([...roles, ...present])].filter(role => present.includes(role));
+  return { layout, roles: ordered, groups, arrows, outcomes, actors, sides, cuts, prompts: promptsIn(cluster.play?.offers ?? []) };
 }

@@ -79,7 +79,7 @@ internal sealed partial class WebBundler(Func<string, string> read)
     private static string TargetOf(string importer, Match import) =>
         (import.Groups["up"].Success ? "" : importer[..(importer.IndexOf('/') + 1)]) + import.Groups["path"];
 
-    /// <summary>By their paths, the texts without comments, each after those that it imports.</summary>
+    /// <summary>By their paths, the texts without comments and empty lines, each after those that it imports.</summary>
     private OrderedDictionary<string, string> InOrder(string entry)
     {
         var files = new OrderedDictionary<string, string>();
@@ -119,6 +119,6 @@ internal sealed partial class WebBundler(Func<string, string> read)
     [GeneratedRegex(@"^export (?=(const|class|(async )?function\*?) (?<name>\w+))", RegexOptions.Multiline)]
     private static partial Regex Export();
 
-    [GeneratedRegex(@"^ *(//[^\n]*\n|/\*((?!\*/).)*\*/\n)?", RegexOptions.Multiline | RegexOptions.Singleline)]
+    [GeneratedRegex(@"^ *(\n|//[^\n]*\n|/\*((?!\*/).)*\*/\n)?", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex IndentOrCommentLines();
 }

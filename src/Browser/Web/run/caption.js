@@ -1,0 +1,52 @@
+// <run-caption> tells the protocol's last event in one large sentence. It passes over steps that change nothing, or stay within a node.
+import { make, update } from "../base/dom.js";
+import { seconds } from "../base/words.js";
+import { inksOf, withInks } from "../stage/inks.js";
+import { viewOf } from "../stage/view.js";
+import { isStandalone, viewpointOf } from "./akka-frames.js";
+
+const MAX_LETTERS = 150;
+/** @type {Record<string, string>} */
+const FATES = { kill: "crashes", start: "starts again", pause: "is paused", resume: "resumes" };
+
+/** @param {import("./backend.js").Turn} turn */
+const isEvent = ({ role, why, highlight, isLocal, isAsked, answers }) => Boolean(highlight) || isAsked || answers || !role || (why !== "" && !isLocal);
+
+/** @param {string} what Such as "n1/acceptor gets Prepare from n2", which becomes "Acceptor n1 gets Prepare from n2". */
+const withRoleFirst = what => what.replace(/^(\w+)\/(\w)([\w-]*)/, (_, node, initial, rest) => `${initial.toUpperCase()}${rest} ${node}`);
+
+/** @param {string} what Such as "Command: node kill n1", which becomes "n1 crashes". */
+const withFateInWords = what => what.replace(/^Command: node (kill|start|pause|resume) (\w+)$/, (_, verb, node) => `${node} ${FATES[verb]}`);
+
+/** @param {string} text Gives as many of its sentences as a caption has room for, and at least one. */
+function beginningOf(text) {
+  const [first, ...others] = text.split(/(?<=\.) /);
+  const room = others.findIndex((_, last) => [first, ...others.slice(0, last + 1)].join(" ").length > MAX_LETTERS);
+  return [first, ...room < 0 ? others : others.slice(0, room)].join(" ");
+}
+
+/** @param {import("./frames.js").AkkaFrame} akka What the cluster waits for, or else its newest event. */
+function captionOfCluster({ explanation: [sentence], events: [event] }) {
+  if (sentence && (sentence.topic !== "calm" || !event)) return make("p", {}, viewpointOf(sentence), beginningOf(sentence.text));
+  return event && make("p", {}, make("span", { class: "cause" }, `At ${seconds(event.at)}: `), beginningOf(event.text));
+}
+
+export class RunCaption extends HTMLElement {
+  /** @param {import("./backend.js").Backend} backend */
+  constructor(backend) {
+    super();
+    backend.frames.add(frame => {
+      const { akka, isApplication } = frame;
+      this.hidden = isStandalone(akka);
+      if (akka && isApplication) return update(this, [akka.explanation[0], akka.events[0]], () => captionOfCluster(akka));
+      const turns = backend.scenario?.time?.steps.map(step => step.turn) ?? [];
+      // Whoever steers has just chosen the last step, whatever it did.
+      const turn = (frame.play?.offers ? undefined : [...turns].reverse().find(isEvent)) ?? turns.at(-1);
+      const inks = inksOf(viewOf(frame, backend.scenario).actors);
+      update(this, [turn, ...inks], () => turn && make("p", {},
+        make("span", { class: turn.why && "cause" }, withInks(withFateInWords(withRoleFirst(turn.what)), inks), turn.why && " → "), withInks(turn.why, inks)));
+    });
+  }
+}
+
+customElements.define("run-caption", RunCaption);
