@@ -1,6 +1,6 @@
 // Measures Akka.Cluster in the playground, and its first visit by turns with Raft's. It reads a page's memory from /proc, as on Linux.
 import { readFileSync } from "node:fs";
-import { address, launch, linkTo, report, shows, timed } from "./browser.mjs";
+import { address, launch, linkTo, report, shows, timed, type } from "./browser.mjs";
 
 const browser = await launch();
 
@@ -15,8 +15,7 @@ async function firstVisit(name) {
   await page.goto(`${address}#${name}`, { waitUntil: "commit" });
   await shows(page, ".headline", "3 of 3");
   const moves = performance.now() - start;
-  await page.fill(".prompt input", "node kill n1");
-  await page.press(".prompt input", "Enter");
+  await type(page, "node kill n1");
   await shows(page, ".headline", "2 of 3");
   const obeys = performance.now() - start;
   await page.close();
@@ -32,7 +31,7 @@ async function play(nodes, seconds) {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   await page.goto(linkTo({ setup: { name: "akka", values: { nodes } }, branches: [["@20000000"]] }));
   await shows(page, ".clock", "20.0 s");
-  await page.selectOption("run-transport select", { label: "fastest" });
+  await page.selectOption("select[aria-label=Speed]", { label: "fastest" }, { force: true }); // It is in the closed menu.
   await page.click("button:text-is('Play')");
   const millis = await timed(() => page.waitForFunction(
     end => Number.parseFloat(document.querySelector(".clock").textContent) >= end, 20 + seconds, { timeout: 0, polling: 200 }));

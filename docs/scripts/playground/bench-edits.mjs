@@ -1,5 +1,5 @@
 // Measures how soon a reader's Akka.NET code runs. With the address of another version's playground, it measures both by turns.
-import { address, launch, report, shows, timed } from "./browser.mjs";
+import { address, launch, report, shows, timed, type } from "./browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -55,8 +55,7 @@ async function startRaft(site, name) {
   await measure(`${name}: Raft, from its address until it has obeyed a command`, async () => {
     await page.goto(`${site}#raft`, { waitUntil: "commit" });
     await shows(page, ".headline", "3 of 3");
-    await page.fill(".prompt input", "node kill n1");
-    await page.press(".prompt input", "Enter");
+    await type(page, "node kill n1");
     await shows(page, ".headline", "2 of 3");
   });
   await page.close();

@@ -1,5 +1,6 @@
 // Measures the playground. Each figure is the median of its runs, with the lowest and the highest.
-import { address, launch, linkTo, report, shows, timed } from "./browser.mjs";
+// After the address, it takes the names of the parts to run: visits, steps, frames and edits. Without a name, it runs them all.
+import { address, launch, linkTo, report, shows, timed, type } from "./browser.mjs";
 
 const browser = await launch();
 
@@ -8,6 +9,7 @@ async function firstVisits() {
   const figures = { gallery: [], moves: [], answers: [], bytes: [] };
   for (let visit = 0; visit < 5; visit++) {
     const page = await browser.newPage();
+    await page.addInitScript(() => window === top && localStorage.setItem("actorlab.console", "open")); // Its prompt takes the command.
     let bytes = 0;
     page.on("response", response => {
       if (response.url().startsWith("http")) bytes += Number(response.headers()["content-length"] ?? 0);
@@ -19,8 +21,7 @@ async function firstVisits() {
     await page.evaluate(() => { location.hash = "raft"; });
     await shows(page, ".headline", "3 of 3 up");
     figures.moves.push(performance.now() - start);
-    await page.fill(".prompt input", "node kill n1");
-    await page.press(".prompt input", "Enter");
+    await type(page, "node kill n1");
     await shows(page, ".headline", "2 of 3 up");
     figures.answers.push(performance.now() - start);
     figures.bytes.push(bytes);
@@ -59,6 +60,25 @@ async function steps() {
   await page.close();
 }
 
+/** The time between two frames of the browser while a run plays, once its engine has started. */
+async function frames() {
+  const runs = { "Raft": `${address}#raft`, "nine Raft servers": linkTo({ setup: { name: "raft", values: { servers: 9 } } }), "Akka.Cluster": `${address}#akka` };
+  for (const [name, link] of Object.entries(runs)) {
+    const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
+    await page.goto(link);
+    await page.waitForFunction(() => document.querySelector("run-transport .primary")?.textContent === "Pause");
+    await page.waitForTimeout(8000);
+    const times = await page.evaluate(async () => {
+      const stamps = [];
+      while (stamps.length < 600) stamps.push(await new Promise(requestAnimationFrame));
+      return stamps.slice(1).map((stamp, i) => stamp - stamps[i]);
+    });
+    report(`a frame of ${name}`, times);
+    console.log(`  longer than 34 ms: ${times.filter(time => time > 34).length} of ${times.length}`);
+    await page.close();
+  }
+}
+
 /**
  * From Check to the checker's verdict, after a comment was typed.
  * @param {string} name
@@ -84,8 +104,14 @@ async function edits(name) {
   await page.close();
 }
 
-await firstVisits();
-await steps();
-await edits("own");
-await edits("steer/paxos:makes-up-a-value");
+const parts = process.argv.slice(3);
+/** @param {string} part */
+const isWanted = part => parts.length === 0 || parts.includes(part);
+if (isWanted("visits")) await firstVisits();
+if (isWanted("steps")) await steps();
+if (isWanted("frames")) await frames();
+if (isWanted("edits")) {
+  await edits("own");
+  await edits("steer/paxos:makes-up-a-value");
+}
 await browser.close();

@@ -36,3 +36,10 @@ export async function timed(work) {
 
 /** @param {object} saved A run. */
 export const linkTo = saved => `${address}#1/${deflateSync(JSON.stringify({ saved })).toString("base64url")}`;
+
+/** @type {(page: import("playwright-core").Page, command: string) => Promise<void>} Opens the console first, if it is closed. */
+export async function type(page, command) {
+  if (!await page.isVisible(".prompt input")) await page.click("button:text-is('Console')");
+  await page.fill(".prompt input", command);
+  await page.press(".prompt input", "Enter");
+}

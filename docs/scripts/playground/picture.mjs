@@ -30,15 +30,11 @@ async function stepUntil(text) {
 }
 
 await page.goto(`${address}#raft`);
-await shows(page, ".headline", "3 of 3 up");
-await page.click("button:text-is('Settings')");
-await page.selectOption("[name=users]", "none");
-await page.click("text=Apply");
-await shoot(STEP_MS);
+await shows(page, "run-transport .primary", "Pause");
 await page.click("run-transport .primary");
-frames.length = 0;
+await page.fill(".track input", "0");
 await stepUntil("leads term 1");
-await stepUntil("commit");
+await stepUntil("entry 2 of its term");
 await page.click("text=Kill the leader");
 await shoot(LOOK_MS);
 await stepUntil("leads term 2");
