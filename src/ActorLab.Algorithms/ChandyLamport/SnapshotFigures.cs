@@ -123,9 +123,9 @@ internal static class SnapshotFigures
             ("balance", $"${account.Balance}"),
             ("recorded", new($"${part.State}", Ink.Purple)),
             ("in channels", new($"${part.Channels.Values.Sum(amounts => amounts.Sum())}", Ink.Purple)))
-            {
-                Face = new($"${account.Balance}", Ink.Purple),
-            },
+        {
+            Face = new($"${account.Balance}", Ink.Purple),
+        },
         IHasAccount { Account: var account } => new(("balance", $"${account.Balance}")) { Face = $"${account.Balance}" },
         _ => null,
     };

@@ -38,10 +38,10 @@ internal static class ChainFigures
             ("head", Cards.OrNothing(head.Height == 0 ? null : $"{head.Hash.Hex[..2]}..{head.Hash}")),
             ("mempool", Cards.OrNothing(InWords(miner.Mempool.Payments))),
             ("ledger", Cards.List(ChainRules.Users.Select(user => $"{user} {miner.Chain.BalanceOf(user)}"))))
-            {
-                Face = head.Height == 0 ? "genesis" : new Box($"#{head.Height}", InkOf(head.Value)),
-                Row = Forks.RowName,
-            },
+        {
+            Face = head.Height == 0 ? "genesis" : new Box($"#{head.Height}", InkOf(head.Value)),
+            Row = Forks.RowName,
+        },
         _ => null,
     };
 

@@ -24,6 +24,19 @@ public sealed class CalmPageSpecs
         root => Math.min(...[root, ...root.querySelectorAll("*")].map(part => Number.parseFloat(getComputedStyle(part).fontSize)))
         """;
 
+    /// <summary>Holds each answer of the engine for 15 frames, so that the next click comes while a step is under way.</summary>
+    private const string AnswerLate = """
+        () => {
+          const { engine } = document.querySelector("run-player").backend;
+          const ask = engine.ask.bind(engine);
+          engine.ask = async (...request) => {
+            const answer = await ask(...request);
+            for (let frame = 0; frame < 15; frame++) await new Promise(requestAnimationFrame);
+            return answer;
+          };
+        }
+        """;
+
     /// <summary>A textbook model shows its variables in the place of a stage.</summary>
     private const string Stage = ":is(actor-stage, akka-stage, .variables):visible";
 
@@ -73,6 +86,8 @@ public sealed class CalmPageSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.OpenAsNewcomer("#steer/paxos");
+        await page.Shows(".prompt-to");
+        await page.EvaluateAsync(AnswerLate);
         await page.ClickAsync(".prompt-to:text-is('propose v1')");
         await page.Shows("run-caption", "Proposer n1 is asked: propose v1");
         (string Message, string From, string To)[] deliveries =

@@ -58,11 +58,12 @@ export class RunCluster extends HTMLElement {
     backend.frames.add(frame => this.#show(frame));
     onEvent(this, "message", (flight, pill) => {
       const isWaiting = backend.frame?.play?.offers && flight.commands?.includes("deliver");
-      if (isWaiting) backend.commands.steer("deliver", { message: flight.id });
-      else openMessageMenu(backend, flight, pill);
+      if (!isWaiting) openMessageMenu(backend, flight, pill);
+      else if (!this.#isAboutToChange()) backend.commands.steer("deliver", { message: flight.id });
     });
     onEvent(this, "message-menu", (flight, pill) => openMessageMenu(backend, flight, pill));
     onEvent(this, "take", move => {
+      if (this.#isAboutToChange()) return;
       backend.pause();
       backend.tryTo({ do: "take", move });
     });
@@ -112,6 +113,11 @@ export class RunCluster extends HTMLElement {
       cuts.map(links => button(`${links.replace(">", " → ")} is cut ✕`, () => this.#run("partition", "heal", { links }))),
       frame.rules.map(({ id, text }) => button(`${shorten(text, 64)} ✕`, () => this.#run("link", "clear", { id }), { title: `Remove ${text}` })),
     ]);
+  }
+
+  /** Each step numbers the messages anew, so a click during a step could deliver another message than the one under it. */
+  #isAboutToChange() {
+    return Boolean(this.closest("[aria-busy=true]"));
   }
 
   /** @type {(palette: string, command: string, values?: import("./commands.js").Values) => void} */
