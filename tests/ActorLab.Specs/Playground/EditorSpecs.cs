@@ -58,7 +58,8 @@ public sealed class EditorSpecs
         await page.Shows(OpenTab, "Extra.cs ✗ 1");
 
         await page.Keyboard.PressAsync("Control+End");
-        await page.Keyboard.TypeAsync("class Extra : RaftSer");
+        await page.Keyboard.InsertTextAsync("class Extra : "); // Typed, each of these words would ask for completions of its own.
+        await page.Keyboard.TypeAsync("RaftSer");
         await page.Shows(".suggest-widget", "RaftServer");
 
         await page.Keyboard.PressAsync("Shift+Home");
