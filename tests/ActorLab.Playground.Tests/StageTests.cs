@@ -152,6 +152,31 @@ public sealed class StageTests
         Assert.Equal(["0 notRuledOut", "1 ruledOut"], OutcomesOf(page));
     }
 
+    [Theory]
+    [InlineData("n1")]
+    [InlineData("n2")]
+    [InlineData("n3")]
+    public void What_is_ruled_out_while_a_node_is_down_is_not_decided_after_its_restart(string node)
+    {
+        var judged = 0;
+        var timings = from before in Enumerable.Range(0, 6) from down in Enumerable.Range(0, 4) select (before, down);
+        foreach (var (stepsBefore, stepsDown) in timings)
+        {
+            var page = StepsOn(Page.Watch("first-come"), stepsBefore).Type($"node kill {node}");
+            var ruledOut = OutcomesOf(page).Where(outcome => outcome.EndsWith("ruledOut", StringComparison.Ordinal)).ToList();
+
+            StepsOn(StepsOn(page, stepsDown).Type($"node start {node}"), 20);
+
+            var decided = ActorsOf(page).Select(actor => actor["face"]!).Where(face => !face.Flag("isHollow"));
+            Assert.All(decided, face => Assert.DoesNotContain($"{face.Text("text")} ruledOut", ruledOut));
+            judged += ruledOut.Count;
+        }
+
+        Assert.NotEqual(0, judged);
+
+        static Page StepsOn(Page page, int count) => Enumerable.Range(0, count).Aggregate(page, (shown, _) => shown.Do("step"));
+    }
+
     [Fact]
     public void Spanners_transaction_spans_two_ranges_and_waits_before_it_commits()
     {
