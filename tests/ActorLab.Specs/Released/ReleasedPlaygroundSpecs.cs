@@ -80,9 +80,13 @@ public sealed class ReleasedPlaygroundSpecs
             await page.Press("Fields");
             foreach (var (card, lines) in link["cards"]?.AsObject() ?? [])
             {
-                // The first line is the name, which the selector has found.
-                var state = string.Join(" / ", $"{lines}".Split(" / ").Skip(1));
-                await ShowsLines(page, card.Contains('/') ? $"[data-actor='{card}']" : $".node[data-node={card}]", state);
+                // The first line names the role and the node, which may stand apart.
+                var selector = card.Contains('/') ? $"[data-actor='{card}']" : $".node[data-node={card}]";
+                var released = $"{lines}".Split(" / ");
+                foreach (var word in released[0].Split(' '))
+                {
+                    await ShowsLines(page, selector, string.Join(" / ", released.Skip(1).Prepend(word)));
+                }
             }
 
             await page.CloseAsync();
