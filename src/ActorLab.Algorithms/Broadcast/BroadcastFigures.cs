@@ -14,10 +14,13 @@ internal static class BroadcastFigures
         Card = state => state is BroadcastState { Disk: var disk }
             ? new(("delivered", $"{disk.Delivered}"), ("unconfirmed", $"{disk.Owed.Values.Sum(owed => owed.Count)}"))
             {
+                Face = "",
+                Row = "delivered",
                 Queue = [.. disk.Early.Values.Concat(disk.Waiting.Values).Concat(disk.Unordered.Values)
                     .Select(packet => new Box(TextOf(packet), Ink.Warn))],
             }
             : null,
+        Layout = StageLayout.Columns,
         Figures = run => [DeliveriesIn(run, rung)],
         Label = message => message switch
         {

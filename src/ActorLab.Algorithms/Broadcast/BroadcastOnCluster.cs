@@ -59,6 +59,9 @@ internal static class BroadcastOnCluster
             new("held back", [.. disk.HeldBack.Take(MaxListed).Select(packet => CellOf(packet) with { IsPending = true })]),
         ];
 
-        static StateCell CellOf(Packet packet) => new(BroadcastFigures.TextOf(packet), packet.Id.Origin.Name[^1], Detail: $"{packet}");
+        static StateCell CellOf(Packet packet) => new(BroadcastFigures.TextOf(packet), packet.Id.Origin.Name[^1], Detail: $"{packet}")
+        {
+            Label = $"{BroadcastFigures.TextOf(packet)}\nfrom {packet.Id.Origin}",
+        };
     }
 }

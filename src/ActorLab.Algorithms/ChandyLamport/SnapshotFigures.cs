@@ -20,16 +20,39 @@ internal static class SnapshotFigures
     {
         Facts = FactsOf,
         Card = CardOf,
+        Layout = StageLayout.Ring,
+        Groups = run => PastTheCut(run, NewestSnapshot(run, markerOf)),
+        Arrows = run => RecordedInChannels(run, NewestSnapshot(run, markerOf)),
         Figures = run => [Cut(run, money, amountOf, markerOf)],
         Label = message => amountOf(message) is { } amount ? $"${amount}" : markerOf(message) is { } id ? $"marker {id}" : null,
     };
 
+    private static SnapshotId? NewestSnapshot(RunSoFar run, Func<object, SnapshotId?> markerOf) =>
+        run.Messages.Select(sent => markerOf(sent.Message)).Distinct().LastOrDefault(marker => marker is not null)
+        ?? run.All<IHasAccount>().SelectMany(one => one.State.Account.Collected.Keys.Concat(one.State.Account.Parts.Keys))
+            .Cast<SnapshotId?>().MaxBy(known => known!.Value.Number);
+
+    /// <summary>The outline around the accounts that have recorded is the cut. It says what has been recorded so far.</summary>
+    private static IEnumerable<ActorGroup> PastTheCut(RunSoFar run, SnapshotId? id)
+    {
+        if (id is { } newest && PartsOf(run, newest) is { IsEmpty: false } parts)
+        {
+            var whole = new GlobalSnapshot(newest, parts);
+            var sum = $"the cut: ${whole.Total - whole.InFlight} + ${whole.InFlight} in channels";
+            yield return new(new(sum, Ink.Purple), "account", [.. parts.Keys]);
+        }
+    }
+
+    private static IEnumerable<Arrow> RecordedInChannels(RunSoFar run, SnapshotId? id) =>
+        from part in id is { } newest ? PartsOf(run, newest) : default
+        from channel in part.Value.Channels
+        where !channel.Value.IsEmpty
+        select new Arrow(channel.Key.Name, part.Key.Name, new Box($"${channel.Value.Sum()} crossed the cut", Ink.Orange));
+
     private static Timeline Cut(RunSoFar run, long money, Func<object, long?> amountOf, Func<object, SnapshotId?> markerOf)
     {
         var accounts = run.All<IHasAccount>();
-        var id = run.Messages.Select(sent => markerOf(sent.Message)).Distinct().LastOrDefault(marker => marker is not null)
-            ?? accounts.SelectMany(one => one.State.Account.Collected.Keys.Concat(one.State.Account.Parts.Keys)).Cast<SnapshotId?>()
-                .MaxBy(known => known!.Value.Number);
+        var id = NewestSnapshot(run, markerOf);
         var markers = run.Messages.Where(sent => id is not null && markerOf(sent.Message) == id).ToList();
         var cut = id is { } newest ? RecordingsOf(run, newest) : default;
         var parts = id is { } known ? PartsOf(run, known) : default;

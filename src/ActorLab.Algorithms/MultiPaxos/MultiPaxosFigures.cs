@@ -17,6 +17,7 @@ internal static class MultiPaxosFigures
         Facts = FactsOf,
         Card = CardOf,
         Layout = StageLayout.Columns,
+        NumberName = "ballot",
         Roles = ["client", "leader", "acceptor", "learner"],
         Groups = Majority,
         Figures = run => [Slots(run)],

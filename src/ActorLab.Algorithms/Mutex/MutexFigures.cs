@@ -20,7 +20,9 @@ internal static class MutexFigures
                 Queue = QueueOf(disk),
             }
             : null,
+        Layout = StageLayout.Rows,
         Groups = MaekawaLocks,
+        Arrows = Deferrals,
         Figures = run => [Waits(run), Clocks(run)],
         Label = message => message switch
         {
@@ -41,6 +43,12 @@ internal static class MutexFigures
         group member.Node by holder into members
         orderby members.Count() descending
         select new ActorGroup(new($"locked for {members.Key}", Ink.Blue), MutexProcess.RoleName, [.. members]);
+
+    /// <summary>From each process to those that keep its request waiting.</summary>
+    private static IEnumerable<Arrow> Deferrals(RunSoFar run) =>
+        from holder in run.All<MutexState>()
+        from waiter in holder.State.Disk.Requests.Defers()
+        select new Arrow($"{waiter}/{MutexProcess.RoleName}", $"{holder.Node}/{MutexProcess.RoleName}", new Box("waits for", Ink.Warn));
 
     private static Seq<(string, Box)> FieldsOf(MutexDisk disk) => disk.Requests is LamportDatabase known
         ? [("clock", $"{known.Clock}"), ("queue", Cards.List(LamportQueue.Of(known)))]

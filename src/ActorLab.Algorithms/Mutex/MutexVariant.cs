@@ -1,5 +1,4 @@
 using ActorLab.Core;
-using ActorLab.Core.Figures;
 
 namespace ActorLab.Algorithms.Mutex;
 
@@ -59,7 +58,7 @@ public sealed record MutexVariant(string Name, Func<MutexOptions, MutexProcess> 
         return new Scenario
         {
             Name = Name,
-            Illustration = MutexFigures.Illustration with { Layout = Name == "lamport" ? StageLayout.Rows : default },
+            Illustration = Name == "lamport" ? MutexFigures.Illustration with { Arrows = _ => [] } : MutexFigures.Illustration,
             Placements =
             [
                 new Placement(counter, RoleBinding.Of(new Counter(nodes))),

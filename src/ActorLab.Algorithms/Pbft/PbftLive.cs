@@ -65,11 +65,19 @@ internal static class PbftLive
             replica.Recent.FirstOrDefault(one => one.Number == number) is { } done
                 ? new StateCell(
                     Brief(done.Digest), done.View, Detail: $"{Counted.Of(done.Requests, "request")}, committed in view {done.View}")
+                {
+                    Label = $"{NameOf(done.Digest)}\nexecuted",
+                }
             : replica.SlotAt(number).Accepted is { } open
                 ? new StateCell(Brief(open.Digest), open.View, IsPending: true, replica.IsPrepared(number) ? "prepared" : "pre-prepared")
-            : new StateCell("", IsPending: true));
+                {
+                    Label = $"{NameOf(open.Digest)}\nproposed",
+                }
+            : new StateCell("", IsPending: true) { Label = "?" });
         return row with { Note = $"view {replica.View}, checkpoint {replica.Low}" };
     }
+
+    private static string NameOf(string digest) => digest == PbftKeys.NullDigest ? "nothing" : $"batch {Brief(digest)}";
 
     public static string Brief(string digest) => digest == PbftKeys.NullDigest ? "∅" : digest[..2];
 }

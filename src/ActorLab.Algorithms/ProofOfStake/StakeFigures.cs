@@ -14,6 +14,7 @@ internal static class StakeFigures
     {
         Facts = FactsOf,
         Card = CardOf,
+        Layout = StageLayout.Rows,
         Figures = run => [BlockFigure.Of<ValidatorState, AppliedBlock>(run, Rule + Minority(run), state => state.Tree, BoxOf)],
     };
 
@@ -62,8 +63,9 @@ internal static class StakeFigures
             new(("height", $"{validator.Tree.Head.Height}"), ("justified", $"epoch {validator.Registry.Justified.Epoch}"))
             {
                 Face = validator.Tree.Head is { Height: > 0 } head
-                    ? new Box($"#{head.Height}", Cards.InkOf($"{head.Value.Block.Proposer}"))
+                    ? new Box($"#{head.Height}")
                     : new Box("genesis"),
+                Row = Forks.RowName,
             },
         _ => null,
     };

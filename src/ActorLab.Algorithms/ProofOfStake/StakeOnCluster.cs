@@ -87,8 +87,12 @@ internal static class StakeOnCluster
         var isCheckpoint = node.Value.Registry.Target.Hash == node.Hash;
         var isFinal = state.Tree.Follows(node.Hash) && node.Height <= state.Tree[state.Finalized.Hash].Height;
         var isJustified = node.Hash == state.Registry.Justified.Hash || node.Hash == state.Registry.Source.Hash;
+        var standing = isFinal ? "final" : isJustified ? "justified" : $"by {node.Value.Block.Proposer}";
         return new StateCell(
             $"{node.Value.Block.Proposer}{(isCheckpoint ? "*" : "")}", isFinal ? Final : isJustified ? Justified : isCheckpoint ? Unjustified : null,
-            IsPending: !isFinal && !isJustified, $"epoch {node.Value.Registry.Target.Epoch}: {node.Value.Block}");
+            IsPending: !isFinal && !isJustified, $"epoch {node.Value.Registry.Target.Epoch}: {node.Value.Block}")
+        {
+            Label = node.Height == 0 ? "genesis" : $"#{node.Height}\n{standing}",
+        };
     }
 }

@@ -12,6 +12,8 @@ internal static class QuorumFigures
     {
         Facts = FactsOf,
         Card = CardOf,
+        Layout = StageLayout.Columns,
+        NumberName = "version",
         Groups = LastQuorums,
         Figures = Draw,
         Label = message => message switch

@@ -10,6 +10,8 @@ internal static class CoordinatorFigures
     {
         Facts = FactsOf,
         Card = CardOf,
+        Layout = StageLayout.Ring,
+        Groups = Coordinator,
         Figures = run =>
         [
             ConsensusFigures.Processes<CoordinatedState>(
@@ -26,6 +28,15 @@ internal static class CoordinatorFigures
             _ => null,
         },
     };
+
+    /// <summary>The process whose turn it is in the newest round.</summary>
+    private static IEnumerable<ActorGroup> Coordinator(RunSoFar run)
+    {
+        var processes = run.All<CoordinatedState>();
+        var round = processes.Select(process => process.State.Round).Append(1).Max();
+        return processes.Where((_, place) => place == (round - 1) % processes.Count)
+            .Select(process => new ActorGroup(new($"coordinator of round {round}", Ink.Dim), "process", [process.Node]));
+    }
 
     private static ActorCard? CardOf(object state) => state switch
     {

@@ -16,6 +16,7 @@ internal static class PaxosFigures
         Card = PaxosCards.Of,
         Groups = PaxosCards.Majorities,
         Layout = StageLayout.Columns,
+        NumberName = "ballot",
         Roles = ["client", "proposer", "acceptor", "learner"],
         Figures = run => [Ballots(run)],
         Label = message => message switch

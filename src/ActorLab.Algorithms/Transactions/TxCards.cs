@@ -13,9 +13,15 @@ internal static class TxCards
         [
             .. coordinator.Sessions.Values.Select(session => (session.Name ?? $"{session.Id}", DoingOf(session))),
             .. coordinator.Disk.Stamps.Keys.Select(id => ($"{id}", new Box("committed", Ink.Good))),
-        ]),
+        ])
+        {
+            Shape = ActorShape.Square,
+        },
         RegionState<RangeState, RangeDisk, TxMessage> => KeysIn(TxOnCluster.Residents(state).Select(range => range.State.Disk)),
-        JournalState<RangeDisk> journal => KeysIn(journal.Disk.Rows.Values.Select(row => row.Disk).OfType<RangeDisk>()),
+        JournalState<RangeDisk> journal => KeysIn(journal.Disk.Rows.Values.Select(row => row.Disk).OfType<RangeDisk>()) with
+        {
+            Shape = ActorShape.Cylinder,
+        },
         _ => null,
     };
 

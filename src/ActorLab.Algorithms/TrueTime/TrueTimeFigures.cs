@@ -9,6 +9,9 @@ internal static class TrueTimeFigures
     public static Illustration Illustration { get; } = new()
     {
         Facts = FactsOf,
+        Card = state => state is DaemonState { Fix: { } fix }
+            ? Cards.OfFacts(FactsOf(state)) with { Face = new Box($"± {ClockText.Span(fix.Time.Epsilon())}", Ink.Purple) }
+            : null,
         Figures = Draw,
         Label = message => message switch
         {
@@ -24,7 +27,7 @@ internal static class TrueTimeFigures
             run.Turns.LastOrDefault(turn => turn is { Before: DaemonState { Poll: not null }, After: DaemonState { Poll: null } });
         if (concluded is not { After: DaemonState { Fix: { } fix } daemon })
         {
-            return [];
+            return [new Grid("Intervals", "The daemon has not finished a poll yet.", [])];
         }
 
         var readings = from sent in run.Messages

@@ -131,7 +131,10 @@ public static class RaceScenario
                 Face = new Box($"#{lane.Miner.Tree.Head.Height}", lane.Secret.Withheld.IsEmpty ? Ink.Blue : Ink.Pink),
                 Queue = [.. lane.Secret.Withheld.Select(block => new Box($"#{block.Height}", Ink.Pink))],
             },
-        RacerState { Last: { Attack: DoubleSpend } last } => new(("the payment", last.IsReversed ? "is undone" : "stands")),
+        RacerState { Last: { Attack: DoubleSpend } last } => new(("the payment", last.IsReversed ? "is undone" : "stands"))
+        {
+            Face = last.IsReversed ? new Box("undone", Ink.Pink) : new Box("paid", Ink.Blue),
+        },
         RacerState { Last: { } last } => new(("its blocks", $"{last.Won} of {last.Height}")),
         _ => new(),
     };

@@ -93,6 +93,13 @@ internal sealed class RunFrames(Run run, Outcomes? outcomes = null)
             _ => "step",
         };
         var about = step.Input is Input.Deliver letter ? $"{letter.Sender} {step.Where} {Canonical.Text(letter.Message)}" : step.Text;
-        return new OfferFrame(move, kind, about, SceneFrames.Bounded(StepWords.Of(subject, step)));
+        var turn = SceneFrames.Bounded(StepWords.Of(subject, step));
+        var prompt = step.Input switch
+        {
+            Input.Expire expire => $"Fire “{expire.Timer.Name}”",
+            _ when turn.IsAsked => turn.What.Split(": ", 2)[^1],
+            _ => null,
+        };
+        return new OfferFrame(move, kind, about, turn) { Prompt = prompt };
     }
 }

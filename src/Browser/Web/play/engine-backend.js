@@ -37,6 +37,8 @@ export class EngineBackend extends Backend {
   #lacksFigures = false;
   /** @type {Frame[] | undefined} The recorded frames that are still to show. While there is such a list, the engine may be behind the page. */
   #recorded;
+  /** How many steps the recorded run had when it was opened. The engine has taken those. */
+  #openedLength = 0;
 
   /** @param {import("../run/page.js").PageNotice} notice Where the reader is told what went wrong. */
   constructor(notice) {
@@ -100,6 +102,7 @@ export class EngineBackend extends Backend {
     if (opened !== this.#opens) return false;
     if (!first) return await this.tryTo({ do: "open", saved }, this.compiled ? SECONDS_TO_OPEN : SECONDS_TO_REPLAY);
     this.#recorded = rest;
+    this.#openedLength = first.play?.length ?? 0;
     this.#lacksFigures = false;
     this.#show(first);
     // Once the engine is ready, it makes the frames. If it cannot start, the first request that needs it says so.
@@ -112,9 +115,12 @@ export class EngineBackend extends Backend {
    * @type {(request: Move, seconds: number, onProgress?: (text: string) => void) => ReturnType<Engine["ask"]>}
    */
   ask(request, seconds, onProgress) {
-    const isBehind = this.#recorded && !this.followsRecording && this.frame?.play?.at;
+    const at = this.#recorded && !this.followsRecording && this.frame?.play?.at;
     this.#recorded = undefined;
-    if (isBehind) this.engine.ask({ do: "open", saved: this.saved }, { seconds: SECONDS_TO_REPLAY }).catch(() => {});
+    if (at) {
+      const catchUp = at <= this.#openedLength ? { do: "go", to: at, figures: false } : { do: "open", saved: this.saved };
+      this.engine.ask(catchUp, { seconds: SECONDS_TO_REPLAY }).catch(() => {});
+    }
     return this.engine.ask(request, { seconds, onProgress });
   }
 

@@ -2,6 +2,7 @@
 import { make, update } from "../base/dom.js";
 import { seconds } from "../base/words.js";
 import { inksOf, withInks } from "../stage/inks.js";
+import { spelledOut } from "../stage/numbers.js";
 import { viewOf } from "../stage/view.js";
 import { isStandalone, viewpointOf } from "./akka-frames.js";
 
@@ -42,9 +43,12 @@ export class RunCaption extends HTMLElement {
       const turns = backend.scenario?.time?.steps.map(step => step.turn) ?? [];
       // Whoever steers has just chosen the last step, whatever it did.
       const turn = (frame.play?.offers ? undefined : [...turns].reverse().find(isEvent)) ?? turns.at(-1);
-      const inks = inksOf(viewOf(frame, backend.scenario).actors);
+      const { actors, numberName } = viewOf(frame, backend.scenario);
+      const inks = inksOf(actors);
+      /** @param {string} text */
+      const readable = text => withInks(spelledOut(text, numberName), inks);
       update(this, [turn, ...inks], () => turn && make("p", {},
-        make("span", { class: turn.why && "cause" }, withInks(withFateInWords(withRoleFirst(turn.what)), inks), turn.why && " → "), withInks(turn.why, inks)));
+        make("span", { class: turn.why && "cause" }, readable(withFateInWords(withRoleFirst(turn.what))), turn.why && " → "), readable(turn.why)));
     });
   }
 }

@@ -28,12 +28,13 @@
  *   millis: number}} LoggedOperation
  * @typedef {{from: number, to: number, counts: CountsFrame}} PeriodFrame
  * @typedef {{messages: string[], setting?: Cell, keepsRealTime?: string, hasHighlights: boolean, loadDelay: number}} ScenarioTraits
- * @typedef {{layout: string, roles: string[], groups: GroupFrame[], arrows?: ArrowFrame[], outcomes?: OutcomeFrame[]}} StageFrame
+ * @typedef {{layout: string, roles: string[], groups: GroupFrame[], arrows?: ArrowFrame[], outcomes?: OutcomeFrame[],
+ *   numberName?: string}} StageFrame
  * @typedef {{now: number, flights: FlightFrame[], timers: TimerFrame[], steps: StepFrame[], slow?: number, until?: string,
  *   lastStep?: number}} TimeFrame
  * @typedef {{name: string, value: string, hasChanged: boolean}} VariableFrame
  * @typedef {{file: string, number: number}} SourceLine
- * @typedef {{move: string, kind: string, about: string, turn: ToldTurn}} OfferFrame
+ * @typedef {{move: string, kind: string, about: string, turn: ToldTurn, prompt?: string}} OfferFrame
  * @typedef {{crashes: number, drops: number, duplicates: number}} BudgetFrame
  * @typedef {{name: string, summary: string, usual: number, min: number, max: number, isSwitch: boolean}} SettingFrame
  * @typedef {{name: string, commands: CommandFrame[]}} PaletteFrame

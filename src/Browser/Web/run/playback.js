@@ -38,6 +38,12 @@ export class Playback {
     return Math.floor(Math.min(now + passed, (this.#backend.frame?.play?.nextDue ?? Infinity) - 1));
   }
 
+  /** Whether it plays a run in which nothing is due. That goes on as soon as the reader does something. */
+  get isWaiting() {
+    const play = this.#backend.frame?.play;
+    return this.isPlaying && !play?.saved.setup.steered && play?.nextDue === undefined;
+  }
+
   /** @param {number} factor */
   set speed(factor) {
     this.#speed = factor;

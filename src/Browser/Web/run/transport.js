@@ -26,8 +26,10 @@ export class RunTransport extends HTMLElement {
     this.append(this.#play, this.steps, this.speed, make("div", { class: "track" }, this.#slider, this.#events), this.#clock);
     backend.frames.add(frame => this.#show(frame));
     backend.ticks.add(() => {
-      say(this.#play, backend.playback.isPlaying ? "Pause" : "Play");
-      this.classList.toggle("playing", backend.playback.isPlaying);
+      const { isPlaying, isWaiting } = backend.playback;
+      say(this.#play, isPlaying ? "Pause" : "Play");
+      this.classList.toggle("playing", isPlaying);
+      this.classList.toggle("waiting", isWaiting);
     });
     onEvent(this.#events, "jump", ({ at }) => {
       this.#slider.valueAsNumber = at;

@@ -8,6 +8,7 @@ import { openDiagram } from "./diagram-dialog.js";
 import { RunOffers } from "./offers.js";
 import { RunState } from "./state.js";
 import { RunSteps } from "./steps.js";
+import { variablesOf } from "./variables.js";
 import { RunVerdict } from "./verdict.js";
 
 export class RunView extends HTMLElement {
@@ -59,8 +60,7 @@ export class RunView extends HTMLElement {
     this.console.hidden = isModel || palettes.length === 0;
     this.diagramOpener.hidden = Boolean(isApplication) || !scenario;
     this.#variables.hidden = !isModel;
-    update(this.#variables, play?.variables, () => play?.variables.map(({ name, value, hasChanged }) =>
-      make("div", { "class": hasChanged && "changed", "data-part": name }, make("span", { class: "dim" }, name), make("b", {}, value))));
+    update(this.#variables, play?.variables, () => play && variablesOf(play.variables));
 
     const setting = scenario?.traits?.setting;
     const troubles = scenario?.parts.filter(part => part.trouble)

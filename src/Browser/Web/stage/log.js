@@ -53,6 +53,7 @@ export const logOf = (log, { indexes, parting, hasLabels }) =>
     const entry = entryOf(log, index);
     const skips = index > indexes[place - 1] + 1;
     const kinds = [entry ? inkOf(entry.group ?? 0) : "absent", entry?.isPending && "pending", index === parting && "parting", skips && "skips"];
-    return make("span", { class: kinds.filter(Boolean).join(" "), title: `entry ${index}${entry?.detail ? `: ${entry.detail}` : ""}` },
+    const title = `entry ${index}${entry?.detail ? `: ${entry.detail}` : ""}`;
+    return make("span", { "class": kinds.filter(Boolean).join(" "), "data-index": index, title },
       entry ? textOf(entry, hasLabels) : index < (log.first ?? 1) && "…");
   }));

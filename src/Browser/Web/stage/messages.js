@@ -3,6 +3,7 @@ import { draw, make } from "../base/dom.js";
 import { shorten } from "../base/words.js";
 import { along, pathOf } from "./geometry.js";
 import { inkIn } from "./inks.js";
+import { spelledOut } from "./numbers.js";
 
 /**
  * @typedef {import("../run/backend.js").Flight} HeldFlight
@@ -15,7 +16,7 @@ import { inkIn } from "./inks.js";
 
 const DOT = { width: 12, height: 12 };
 const MAX_LABELS = 24;
-const MAX_LETTERS = 30;
+const MAX_LETTERS = 34;
 /** Where the first message that waits in a channel stands. The others queue behind it. */
 export const WAITING = 0.7;
 const SHIFTS = [0, -0.03, 0.03, -0.07, 0.07, -0.12, 0.12, -0.2, 0.2, -0.3, 0.3, -0.45, 0.45];
@@ -43,6 +44,8 @@ function* placesNear(curve, wanted, limit, { width, height }) {
 }
 
 export class Messages {
+  /** @type {string | undefined} See numbers.js. */
+  numberName;
   wires = draw("g");
   pills = make("div");
   /** @type {Map<string, Drawn>} */
@@ -102,7 +105,7 @@ export class Messages {
   #add(flight, inks) {
     const { name, label, key, to, isLie, lostTo } = flight.message;
     const looks = `${isLie ? "bad lie" : inkIn(label ?? "", inks) ?? "dim"}${lostTo ? " lost" : ""}${flight.waitsForDisk ? " unsent" : ""}`;
-    const text = make("span", {}, isLie && "lie: ", shorten(label ?? name, MAX_LETTERS));
+    const text = make("span", {}, isLie && "lie: ", shorten(spelledOut(label ?? name, this.numberName), MAX_LETTERS));
     const title = `${name} from ${key.from} to ${to}`;
     const click = () => pill.dispatchEvent(new CustomEvent("message", { bubbles: true, detail: drawn.flight }));
     /** @param {Event} event */

@@ -51,7 +51,7 @@ export class Overlay {
     if (inside.length === 0) return;
     const hasStrangers = placed.some(({ whole }) => !inside.includes(whole) && overlap(whole, around(inside, -4)));
     const boxes = (hasStrangers ? inside.map(box => [box]) : [inside]).map(together => around(together, 9))
-      .map(box => ({ ...box, width: box.width + 16 + 44 * depth }));
+      .map(box => within(floor.width, { ...box, width: box.width + 16 + 44 * depth }));
     this.lines.append(...boxes.map(({ x, y, width, height }) =>
       draw("rect", { class: ink, x: x - width / 2, y: y - height / 2, width, height, rx: 36 })));
     this.#place(make("b", { class: `outline ${ink}` }, label), floor, size => boxes.flatMap(box => [...overAndUnder(box, size), ...beside(box, size)]));
@@ -70,6 +70,12 @@ export class Overlay {
     if (place) element.style.translate = `calc(${place.x}px - 50%) calc(${place.y}px - 50%)`;
     else element.remove();
   }
+}
+
+/** @type {(room: number, box: Size) => Size} The box without what lies beyond the left and right edges. */
+function within(room, box) {
+  const [left, right] = [Math.max(1, box.x - box.width / 2), Math.min(room - 1, box.x + box.width / 2)];
+  return { ...box, x: (left + right) / 2, width: Math.max(0, right - left) };
 }
 
 /** @type {(box: Size, size: {height: number}) => import("./geometry.js").Point[]} */

@@ -142,6 +142,7 @@ export class ActorStage extends HTMLElement {
     /** @type {(from: string, to: string) => import("./geometry.js").Curve | undefined} */
     const route = (from, to) => this.#route(from, to);
     this.#overlay.show(view, this.#placed, this.#floor, route);
+    this.#messages.numberName = view.numberName;
     this.#messages.show(this.#motion.flights, inksOf(view.actors), route);
     this.#move();
   }

@@ -74,11 +74,8 @@ function actorsOf({ name, life }, part, roles) {
  */
 function promptsIn(offers) {
   const steps = offers.filter(({ kind }) => kind === "step");
-  return steps.filter(offer => steps.every(other => other === offer || other.about !== offer.about)).flatMap(({ move, turn }) => {
-    const [, timer, operation] = turn.what.match(/^\S+'s (.+) timer expires$|^\S+ is asked: (.+)/) ?? [];
-    const label = timer ? `Fire “${timer}”` : operation;
-    return label ? [{ address: turn.role, label: shorten(label, MAX_PROMPT), move }] : [];
-  });
+  return steps.filter(offer => steps.every(other => other === offer || other.about !== offer.about))
+    .flatMap(({ move, turn, prompt }) => prompt ? [{ address: turn.role, label: shorten(prompt, MAX_PROMPT), move }] : []);
 }
 
 /**
@@ -87,11 +84,11 @@ function promptsIn(offers) {
  * @returns {View}
  */
 export function viewOf(cluster, scenario) {
-  const { layout = "Automatic", roles = [], groups = [], arrows = [], outcomes } = scenario?.stage ?? {};
+  const { layout = "Automatic", roles = [], groups = [], arrows = [], outcomes, numberName } = scenario?.stage ?? {};
   const actors = cluster.nodes.flatMap(node => actorsOf(node, scenario?.parts.find(part => part.node === node.name), roles));
   const present = actors.map(actor => actor.role);
   const sides = sidesOf(cluster);
   const cuts = cluster.cuts.filter(cut => sides.some(side => cut.split(">").every(node => side.includes(node))));
   const ordered = [...new Set([...roles, ...present])].filter(role => present.includes(role));
-  return { layout, roles: ordered, groups, arrows, outcomes, actors, sides, cuts, prompts: promptsIn(cluster.play?.offers ?? []) };
+  return { layout, roles: ordered, groups, arrows, outcomes, numberName, actors, sides, cuts, prompts: promptsIn(cluster.play?.offers ?? []) };
 }

@@ -40,6 +40,12 @@ public sealed record Illustration
     /// </summary>
     public bool ShowsOutcomes { get; init; }
 
+    /// <summary>
+    /// The name for a number that a node has issued, such as <c>ballot</c>. The stage and its caption then spell <c>1.n2</c> out, as
+    /// <c>ballot 1 of n2</c>.
+    /// </summary>
+    public string? NumberName { get; init; }
+
     /// <summary>Whether a diagram hides this kind of message until the reader asks for it.</summary>
     public Func<object, bool> IsPlumbing { get; init; } = _ => false;
 

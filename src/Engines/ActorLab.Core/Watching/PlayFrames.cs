@@ -37,7 +37,11 @@ internal sealed record VariableFrame(string Name, string Value, bool HasChanged)
 internal sealed record SourceLine(string File, int Number);
 
 /// <summary>A possible step. The page shows offers that are about the same message, timer or node together.</summary>
-internal sealed record OfferFrame(string Move, string Kind, string About, ToldTurn Turn);
+internal sealed record OfferFrame(string Move, string Kind, string About, ToldTurn Turn)
+{
+    /// <summary>The label of its button on the stage, if a timer or an operation starts it.</summary>
+    public string? Prompt { get; init; }
+}
 
 /// <summary>A command's outputs, as a lab sends them. While it waits, it has an id by which the page asks again.</summary>
 internal sealed record ReplyFrame(JsonObject[] Outputs, string? Id = null);

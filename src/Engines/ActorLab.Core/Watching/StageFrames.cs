@@ -11,6 +11,9 @@ internal sealed record StageFrame(string Layout, string[] Roles, GroupFrame[] Gr
 
     /// <summary>Null unless the scenario shows them. Empty at a moment of which they are not known.</summary>
     public OutcomeFrame[]? Outcomes { get; init; }
+
+    /// <inheritdoc cref="Figures.Illustration.NumberName"/>
+    public string? NumberName { get; init; }
 }
 
 /// <summary>A value that some run of the scenario decides.</summary>

@@ -19,7 +19,10 @@ internal static class Staging
     {
         var illustration = scenario.Illustration;
         var placed = scenario.Placements.Select(placement => placement.Address.Role).Distinct().OrderBy(role => role != "client").ToList();
-        var stage = new StageFrame($"{illustration.Layout}", [.. illustration.Roles.Intersect(placed).Union(placed)], []);
+        var stage = new StageFrame($"{illustration.Layout}", [.. illustration.Roles.Intersect(placed).Union(placed)], [])
+        {
+            NumberName = illustration.NumberName,
+        };
         return run is null ? stage : At(stage, illustration, run);
     }
 
