@@ -39,6 +39,8 @@ export class EngineBackend extends Backend {
   #recorded;
   /** How many steps the recorded run had when it was opened. The engine has taken those. */
   #openedLength = 0;
+  /** Whether the engine has been asked to open the recorded run. */
+  #isEngineOpen = false;
 
   /** @param {import("../run/page.js").PageNotice} notice Where the reader is told what went wrong. */
   constructor(notice) {
@@ -105,9 +107,34 @@ export class EngineBackend extends Backend {
     this.#openedLength = first.play?.length ?? 0;
     this.#lacksFigures = false;
     this.#show(first);
-    // Once the engine is ready, it makes the frames. If it cannot start, the first request that needs it says so.
-    this.engine.ask({ do: "open", saved }, { seconds: SECONDS_TO_REPLAY }).then(() => this.followsRecording || rest.splice(0), () => {});
+    this.#isEngineOpen = this.followsRecording;
+    // If the engine cannot start, the first request that needs it says so.
+    (this.followsRecording ? this.engine.ask({ do: "open", saved }, { seconds: SECONDS_TO_REPLAY }) : this.#openBehind(saved, rest)).catch(() => {});
     return true;
+  }
+
+  /**
+   * Once the engine has started and has opened the run, it makes the frames. A request that comes before that opens the run itself.
+   * @param {import("./types.js").Saved} saved
+   * @param {Frame[]} recorded
+   */
+  async #openBehind(saved, recorded) {
+    const opened = this.#opens;
+    await this.engine.ask(this.whichCode, { seconds: SECONDS_TO_REPLAY });
+    if (opened !== this.#opens || this.#recorded !== recorded) return;
+    this.#isEngineOpen = true;
+    await this.engine.ask({ do: "open", saved }, { seconds: SECONDS_TO_REPLAY });
+    recorded.splice(0);
+  }
+
+  /** @type {(request: Move, shown: NonNullable<Frame["play"]>) => Move} Brings the engine to the recorded frame that is shown. */
+  #catchUp(request, { at, saved }) {
+    if (this.#isEngineOpen && at <= this.#openedLength) return { do: "go", to: at, figures: false };
+    if (this.#isEngineOpen || request.do !== "command" || saved.setup.steered) return { do: "open", saved };
+    // A command leaves the rest of the opening behind, so the engine need not take those steps first.
+    const now = this.frame?.now ?? 0;
+    const earlier = saved.branches?.[0].filter(move => Number.parseInt(move.slice(1), 10) <= now) ?? [];
+    return { do: "open", saved: { setup: saved.setup, branches: [[...earlier, `@${now}`]] } };
   }
 
   /**
@@ -115,12 +142,9 @@ export class EngineBackend extends Backend {
    * @type {(request: Move, seconds: number, onProgress?: (text: string) => void) => ReturnType<Engine["ask"]>}
    */
   ask(request, seconds, onProgress) {
-    const at = this.#recorded && !this.followsRecording && this.frame?.play?.at;
+    const shown = this.#recorded && !this.followsRecording && request.do !== "open" && this.frame?.play;
     this.#recorded = undefined;
-    if (at) {
-      const catchUp = at <= this.#openedLength ? { do: "go", to: at, figures: false } : { do: "open", saved: this.saved };
-      this.engine.ask(catchUp, { seconds: SECONDS_TO_REPLAY }).catch(() => {});
-    }
+    if (shown) this.engine.ask(this.#catchUp(request, shown), { seconds: SECONDS_TO_REPLAY }).catch(() => {});
     return this.engine.ask(request, { seconds, onProgress });
   }
 
