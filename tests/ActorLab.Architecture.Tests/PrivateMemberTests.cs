@@ -18,7 +18,7 @@ public sealed partial class PrivateMemberTests
 
         // The user's types, and the lab's own.
         "Descriptions", "ShapeRules", "FormText", "MethodRunner", "Mutant", "ProgramDefaults", "HookSwitch", "ObjectText", "Holders",
-        "OwnActors", "LoadedProgram",
+        "GlimpseReader", "BehaviourNames", "MessageClass", "LoadedProgram",
 
         // The classes that rewriting adds, and the accessors that it implements.
         "Holder", "StaticFieldRewriter",

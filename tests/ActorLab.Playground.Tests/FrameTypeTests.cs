@@ -38,7 +38,10 @@ public sealed class FrameTypeTests
         Assert.All(_records, record => Assert.Equal(typeof(Frame).Assembly, record.Assembly));
 
         // The inspector's records come with Akka's assemblies, in a later download.
-        Type[] ofAkka = [typeof(AkkaFrame), typeof(BrowserCluster.SettingsReport), typeof(BrowserCluster.RunReport)];
+        Type[] ofAkka =
+        [
+            typeof(AkkaFrame), typeof(BrowserCluster.SettingsReport), typeof(BrowserCluster.RunReport), typeof(BrowserCluster.SearchReport),
+        ];
         _records.AddRange(ofAkka);
         text += TypedefsFrom(_records.Count - ofAkka.Length);
         Assert.Distinct(_records.Select(record => record.Name));

@@ -5,10 +5,12 @@ namespace ActorLab.Playground;
 /// <summary>The assemblies that run Akka.Cluster in a browser.</summary>
 internal static class AkkaPack
 {
+    public const string BuiltInActors = "ActorLab.Bank";
+
     /// <summary>Settings name their types, and Akka creates its actors by reflection.</summary>
     public static readonly string[] Untrimmed =
     [
-        "ActorLab.BrowserCluster", "ActorLab.BrowserBank", "ActorLab.Bank", "Akka", "Akka.Remote", "Akka.Cluster", "Akka.Cluster.Tools",
+        "ActorLab.BrowserCluster", "ActorLab.BrowserBank", BuiltInActors, "Akka", "Akka.Remote", "Akka.Cluster", "Akka.Cluster.Tools",
         "Akka.Cluster.Sharding", "Akka.Coordination", "Akka.DistributedData", "Akka.Persistence",
     ];
 

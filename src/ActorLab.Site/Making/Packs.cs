@@ -103,7 +103,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 
     private static List<SiteFile> Hooked(string name, List<SiteFile> files) => name switch
     {
-        "akka" => AkkaPack.WithHooks(files, typeof(LoopHooks)),
+        "akka" => AkkaPack.WithHooks(files, typeof(LoopHooks), typeof(MessageHooks)),
         "akka-host" => AkkaPack.WithHooks(files, ProgramHooks.Owners)
             .FindAll(file => !files.Contains(file) || Host.Contains(Path.GetFileNameWithoutExtension(file.Name))),
         _ => files,
@@ -144,6 +144,10 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
     private static JsonArray EntryOf(SiteFile file) => new(
         file.Name, file.Bytes.Length, file.Tables.ToJson(table => new JsonArray(table.Start, table.Rows, table.Width, table.DeltaColumns)));
 
-    private static byte[] ForBrowser(Inputs inputs, string name) =>
-        UnreadParts.Clear(WithRoles.Contains(name) ? LineMarks.Add(inputs.Read(name), inputs.Read) : inputs.Read(name));
+    private static byte[] ForBrowser(Inputs inputs, string name) => UnreadParts.Clear(name switch
+    {
+        _ when WithRoles.Contains(name) => LineMarks.Add(inputs.Read(name), inputs.Read),
+        AkkaPack.BuiltInActors => GuardCalls.AddLines(inputs.Read(name), inputs.Read),
+        _ => inputs.Read(name),
+    });
 }

@@ -12,6 +12,9 @@ internal sealed record SettingsReport(string? ForLink, List<HoconSetting> Used, 
 /// <summary>How a run has gone up to the moment that is shown. Its events come oldest first.</summary>
 internal sealed record RunReport(string TraceHash, RequestTotals Requests, AkkaEvent[] Events);
 
+/// <summary>What a search of the run has found, the newest first.</summary>
+internal sealed record SearchReport(RecordLine[] Lines);
+
 /// <summary>Answers the page's requests, in the protocol of the algorithms' <see cref="Engine"/>. It holds one run or lesson.</summary>
 /// <param name="report">Tells the page how far a long answer is.</param>
 /// <param name="loadActors">Loads an assembly of actors that has no <c>Main</c>. Given null, it returns the built-in application.</param>
@@ -35,10 +38,11 @@ internal sealed class ClusterEngine(
     public object? Answer(JsonNode request) => request.Text("do") switch
     {
         "use" => Use(request),
-        "open" => Open(request.Object("saved")),
+        "open" => Open(request),
+        "search" => new SearchReport(Run.Cursor.Search(request.Text("words"), Enum.Parse<WantedSteps>(request.Text("show"), ignoreCase: true))),
         "settings" => Examine(request.TextOrNull("hocon")),
         "report" => new RunReport($"{Run.Now.TraceHash:x16}", Run.Now.Requests, [.. Run.Now.Path().SelectMany(moment => moment.News)]),
-        "command" => Obey(request.Text("line")),
+        "command" => Obey(request),
         "spec" => _application.ToSpec(Run, request),
         "reply" => Run.Now.ReplyTo(request.Text("id")),
         "lesson" => Lessons.Answer(request),
@@ -62,13 +66,19 @@ internal sealed class ClusterEngine(
         return new SettingsReport(settings.ForLink, settings.Used, settings.Ignored);
     }
 
-    private Frame Open(JsonObject saved)
+    /// <summary>A request says what the page shows of the actors, if it shows them.</summary>
+    private static ActorsLook? LookOf(JsonNode request) => request["actors"] is JsonObject look
+        ? new(look.TextOrNull("node"), look.Count("actor") ?? 0, look.Count("follows") ?? 0, look.Flag("withAkka"))
+        : null;
+
+    private Frame Open(JsonNode request)
     {
+        var saved = request.Object("saved");
         var branches = saved.List("branches").Select(moves => moves.Texts("A branch")).Take(ClusterRun.MaxBranches).ToList();
         var branch = saved.Count("branch") ?? 0;
         var at = saved.Count("at") ?? int.MaxValue;
         string? trouble = null;
-        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")), _application, report);
+        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")), _application, report, request.Flag("recordsMessages", true));
         foreach (var moves in branches)
         {
             Run.GoTo(0);
@@ -92,23 +102,50 @@ internal sealed class ClusterEngine(
 
         Run.Choose(branch);
         Run.GoTo(at);
-        return ClusterFrames.Of(Run) with { About = ClusterFrames.About(Run), Trouble = trouble };
+        return ClusterFrames.Of(Run, LookOf(request)) with { About = ClusterFrames.About(Run), Trouble = trouble };
     }
 
-    private Frame Obey(string line)
+    private Frame Obey(JsonNode request)
     {
-        var reply = Run.Obey(line);
-        return ClusterFrames.Of(Run) with { Reply = reply == Run.Now.Reply ? Run.Now.ReplyTo(reply.Id) : Replies.Of(reply) };
+        var reply = Run.Obey(request.Text("line"));
+        var answer = reply == Run.Now.Reply ? Run.Now.ReplyTo(reply.Id) : Replies.Of(reply);
+        return ClusterFrames.Of(Run, LookOf(request)) with { Reply = answer };
     }
 
     private Frame Move(string move, JsonNode request)
+    {
+        var look = LookOf(request);
+        switch (move)
+        {
+            case "next-message":
+                var trouble = Run.Cursor.Next(look ?? new()) || Run.Now.Ending is not null ? null : "No message came within 30 seconds.";
+                return ClusterFrames.Of(Run, look) with { Trouble = trouble };
+            case "previous-message":
+                Run.Cursor.Previous(look ?? new());
+                break;
+            case "go-to-step":
+                Run.Cursor.GoTo(request.Count("moment") ?? 0, request.Count("step"));
+                break;
+            case "go-in-trail":
+                Run.Cursor.GoToStepOfTrail(look ?? new(), request.Count("step") ?? 0);
+                break;
+            case "stay":
+                break;
+            default:
+                Run.Cursor.Clear();
+                MoveByMoments(move, request);
+                break;
+        }
+
+        return ClusterFrames.Of(Run, look);
+    }
+
+    private void MoveByMoments(string move, JsonNode request)
     {
         switch (move)
         {
             case "next" or "step":
                 Advance(Math.Min(request.Count("count") ?? 1, MaxMomentsAtOnce));
-                break;
-            case "stay":
                 break;
             case "back":
                 Run.GoTo(Run.Now.Number - 1);
@@ -128,8 +165,6 @@ internal sealed class ClusterEngine(
             default:
                 throw new FormatException($"The engine cannot {move}.");
         }
-
-        return ClusterFrames.Of(Run);
     }
 
     /// <summary>A page in a hurry asks for several moments at once, but still sees each one that has an event.</summary>

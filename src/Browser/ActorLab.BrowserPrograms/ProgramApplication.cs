@@ -38,6 +38,8 @@ internal sealed class ProgramApplication : IPageApplication
     public SettingFrame[] Parameters =>
         Array.FindAll(ClusterSetup.Parameters, parameter => parameter.Name == (_program.Manifest is null ? "nodes" : "rate"));
 
+    public bool IsOfProgram(System.Reflection.Assembly assembly) => OwnAssemblies.Has(assembly);
+
     public string SummaryOf(ClusterSetup setup) => _program.Manifest is { } manifest
         ? $"Your program, with the clients and checks of {manifest.Type}."
         : "Your program.";

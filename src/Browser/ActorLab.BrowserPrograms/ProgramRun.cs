@@ -18,7 +18,7 @@ internal sealed class ProgramRun : IApplicationRun
 
     private readonly LiveCluster _cluster;
     private readonly LoadedProgram _program;
-    private readonly OwnActors _actors;
+    private readonly LongAwaits _awaits;
     private readonly SystemSettings _settings;
 
     /// <summary>The newest of each node that has a process of its own.</summary>
@@ -30,7 +30,8 @@ internal sealed class ProgramRun : IApplicationRun
     {
         _cluster = cluster;
         _program = program;
-        _actors = new OwnActors(program.Assemblies);
+        Log = cluster.Log = new OwnLog(program.Assemblies);
+        _awaits = new LongAwaits(Log);
         _settings = new SystemSettings(cluster, program);
         NodeFolder.EraseAll();
         program.FakeData.Seed(cluster.Setup.Seed);
@@ -48,7 +49,7 @@ internal sealed class ProgramRun : IApplicationRun
     /// <summary>Null without a description.</summary>
     public DescribedClients? Clients { get; }
 
-    public OwnLog Log => _actors.Log;
+    public OwnLog Log { get; }
 
     public bool HasClients => Clients is { HasWorkloads: true };
 
@@ -97,11 +98,10 @@ internal sealed class ProgramRun : IApplicationRun
 
     public AkkaFrame Look(AkkaFrame frame, List<RunningNode> living)
     {
-        var systems = _processes.Values.SelectMany(process => process.Systems).Where(pair => living.Contains(pair.Node));
         string[] reading = [.. _processes.Values.Where(process => process.IsReading).Select(process => process.Name)];
+        _awaits.Look(_cluster.Messages.State, reading);
         return frame with
         {
-            Values = [.. systems.SelectMany(pair => _actors.On(pair.Node.Name, pair.System, reading.Contains(pair.Node.Name)))],
             OwnLog = Log.Lines,
             Explanation = frame.Explanation.Length > 0 ? frame.Explanation : [new(AkkaTopic.Calm, [], Explain(living, reading))],
             Program = new ProgramFrame([.. _settings.Replaced], reading, Clients?.Phase ?? ClientsPhase.None),

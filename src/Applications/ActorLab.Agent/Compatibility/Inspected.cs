@@ -14,6 +14,8 @@ internal static class Inspected
     private const string Remoting = "Akka.Remote";
     private const string Sharding = "Akka.Cluster.Sharding";
     private const string Tools = "Akka.Cluster.Tools";
+    private const string Streams = "Akka.Streams";
+    private const string Fusing = "Implementation.Fusing";
     private const string Resolver = "SBR.SplitBrainResolverBase";
     private const string ResolverChanges = Resolver + "+ReachabilityChangedStats";
     private const string Manager = "Singleton.ClusterSingletonManager";
@@ -25,6 +27,18 @@ internal static class Inspected
     public static readonly AkkaMember IsRecovering = Row("Akka.Persistence", "Eventsourced", "IsRecovering", "Boolean");
     public static readonly AkkaMember LastEvent = Row("Akka.Persistence", "Eventsourced", "LastSequenceNr", "Int64");
     public static readonly AkkaMember JournalBreaker = Row("Akka.Persistence", "Journal.AsyncWriteJournal", "_breaker", "CircuitBreaker");
+
+    // The record of messages.
+    public static readonly AkkaMember InternalStash = Row("Akka.Persistence", "Eventsourced", "_internalStash", "IStash");
+    public static readonly AkkaMember JournalBatch = Row("Akka.Persistence", "Eventsourced", "_journalBatch", "List`1");
+    public static readonly AkkaMember StreamShells = Row(Streams, $"{Fusing}.ActorGraphInterpreter", "_activeInterpreters", "ISet`1");
+    public static readonly AkkaMember StreamLogics = Row(Streams, $"{Fusing}.GraphInterpreterShell", "_logics", "GraphStageLogic[]");
+    public static readonly AkkaMember StreamConnections = Row(Streams, $"{Fusing}.GraphInterpreterShell", "_connections", "Connection[]");
+    public static readonly AkkaMember StreamAssembly = Row(Streams, $"{Fusing}.GraphInterpreterShell", "_assembly", "GraphAssembly");
+    public static readonly AkkaMember StreamParts = Row(Streams, $"{Fusing}.GraphAssembly", "Stages", "IGraphStageWithMaterializedValue`2[]");
+    public static readonly AkkaMember ConnectionSource = Row(Streams, $"{Fusing}.GraphInterpreter+Connection", "OutOwner", "GraphStageLogic");
+    public static readonly AkkaMember ConnectionTarget = Row(Streams, $"{Fusing}.GraphInterpreter+Connection", "InOwner", "GraphStageLogic");
+    public static readonly AkkaMember ConnectionState = Row(Streams, $"{Fusing}.GraphInterpreter+Connection", "PortState", "Int32");
 
     // Gossip and joining.
     public static readonly AkkaMember Membership = Row(Clustering, "ClusterCoreDaemon", "_membershipState", "MembershipState");

@@ -41,10 +41,12 @@ internal static partial class ObjectText
             foreach (var field in type.GetFields(Own))
             {
                 var name = field.Name is ['<', .. var rest] ? rest.Split('>')[0] : field.Name;
-                yield return (name, SecretName().IsMatch(name) ? "***" : field.GetValue(value));
+                yield return (name, IsSecret(name) ? "***" : field.GetValue(value));
             }
         }
     }
+
+    public static bool IsSecret(string name) => SecretName().IsMatch(name);
 
     public static string NameOf(Type type) => type.Name.Split('`')[0];
 

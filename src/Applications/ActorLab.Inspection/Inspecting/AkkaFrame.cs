@@ -18,7 +18,10 @@ internal sealed record AkkaFrame(
     /// <summary>The nodes that get little processor time. Only the frames of an application tell.</summary>
     public string[]? Starved { get; init; }
 
-    /// <summary>What the actors and the journal hold. Only the browser reads that, for a lesson or a reader's code.</summary>
+    /// <summary>The program's actors and messages; null unless they are recorded, and the page has asked for them.</summary>
+    public ActorsFrame? Actors { get; init; }
+
+    /// <summary>What the actors and the journal hold. Only the browser reads that, for a lesson.</summary>
     public HeldValue[]? Values { get; init; }
 
     /// <summary>What a reader's own actors have logged in the browser, the newest first; null for any other application.</summary>

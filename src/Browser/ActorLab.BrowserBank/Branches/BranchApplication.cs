@@ -19,6 +19,8 @@ internal sealed class BranchApplication(byte[]? code = null) : IPageApplication
     /// <summary>A copy in which the settings' types are looked up. Each run has another.</summary>
     private System.Reflection.Assembly Own => field ??= OwnAssemblies.LoadAfresh(code!)[0];
 
+    public bool IsOfProgram(System.Reflection.Assembly assembly) => assembly == typeof(Bank.Branch).Assembly || OwnAssemblies.Has(assembly);
+
     public string SummaryOf(ClusterSetup setup) => setup.HasBank
         ? "A small bank: its accounts are sharded, and its tickets a singleton."
         : "Akka's replicator on each node. The commands of crdt change its values.";

@@ -10,14 +10,16 @@ namespace ActorLab.BrowserBank;
 internal sealed class BranchRun : IApplicationRun
 {
     private readonly LiveCluster _cluster;
-    private readonly OwnActors? _own;
+    private readonly OwnLog? _own;
+    private readonly LongAwaits? _awaits;
     private readonly Dictionary<NodeProcess, object> _branches = [];
     private readonly Dictionary<NodeProcess, NodeReplica> _replicas = [];
 
     public BranchRun(LiveCluster cluster, BranchCode code)
     {
         _cluster = cluster;
-        _own = code.Own is null ? null : new OwnActors([code.Own]);
+        _own = cluster.Log = code.Own is null ? null : new OwnLog([code.Own]);
+        _awaits = _own is null ? null : new LongAwaits(_own);
         Code = code;
         Users = new AppWatch(cluster.Judges, startsEmpty: true);
         Customers = new Customers(cluster.Loop, Setup, Users, code, BranchOf);
@@ -56,8 +58,8 @@ internal sealed class BranchRun : IApplicationRun
         Customers.Serving = living.FindAll(node => node.IsUp && BranchOf(node) is not null);
         if (_own is not null)
         {
-            var actors = living.SelectMany(node => node.System is { } system ? _own.On(node.Name, system) : []);
-            return frame with { Values = [.. actors], OwnLog = _own.Log.Lines };
+            _awaits!.Look(_cluster.Messages.State, reading: []);
+            return frame with { OwnLog = _own.Lines };
         }
 
         return Setup.Lesson is null ? frame : frame with { Values = HeldValues.Of(this, living, _cluster.Stores.Database) };
@@ -73,7 +75,7 @@ internal sealed class BranchRun : IApplicationRun
                 .For(node.Name, NodeAddresses.Ports.Keys.Take(Setup.Nodes), Tuning);
             var system = (ExtendedActorSystem)ActorSystem.Create(BankSettings.SystemName, settings);
             node.Attach(system, _cluster.Judges, Setup.Nodes);
-            _own?.Log.Watch(system, node.Name);
+            _own?.Watch(system, node.Name);
             if (Setup.HasBank && await Code.Open(system).ConfigureAwait(false) is { } branch)
             {
                 _branches[node.Process] = branch;

@@ -22,6 +22,7 @@ internal sealed class OwnLog : TextWriter
     private readonly Dictionary<string, StringBuilder> _printing = [];
 
     private AkkaLogLine[]? _newest;
+    private int _untaken;
 
     /// <summary>From now on it takes all that is written to the console.</summary>
     public OwnLog(Assembly[] own)
@@ -60,6 +61,14 @@ internal sealed class OwnLog : TextWriter
         }
     }
 
+    /// <summary>The lines since the last call, the oldest first.</summary>
+    public AkkaLogLine[] TakeNew()
+    {
+        AkkaLogLine[] lines = _untaken == 0 ? [] : [.. _lines.TakeLast(_untaken)];
+        _untaken = 0;
+        return lines;
+    }
+
     public override void Write(char value)
     {
         if (EventLoop.Current.Process is not NodeProcess { IsDead: false, Name: var node })
@@ -95,6 +104,7 @@ internal sealed class OwnLog : TextWriter
     public void Add(string node, string level, string text)
     {
         _newest = null;
+        _untaken++;
         _lines.Enqueue(new AkkaLogLine(Reported.Now, node, level, SafeText.Shorten(text, MaxLength)));
         if (_lines.Count > MaxKept)
         {

@@ -58,6 +58,7 @@ internal sealed class ClusterConsole
                 LinkSyntax.Show.Doing(c => c.Table(LinkSyntax.Columns, now.Faults.Links.Select(LinkSyntax.RowOf))),
             ]),
             new Palette("journal", JournalFaultCommands.Summary, new JournalFaultCommands(reach).All),
+            new MessageCommands(now, reach).Palette,
             new Palette("log", LogSyntax.Summary, [tail.Doing(c => ShowLog(c, now)), LogSyntax.Peek.Doing(c => ShowLog(c, now))]),
             new Palette("live", "The verdict.", [verdict.Doing(c => VerdictTable.Show(c, now.Verdicts, ClusterMoment.NameOf))]),
             .. ofApplication,

@@ -30,6 +30,9 @@ public static class CodeGuard
     /// <summary>Where the reader's code was last seen in the present step; null if it has not run.</summary>
     internal static (string File, int Line)? Place => HasRunInStep ? _place : null;
 
+    /// <summary>Told the place of each <see cref="MayHandle"/>.</summary>
+    internal static Action<string, int>? Handling { get; set; }
+
     public static void Enter(string file, int line)
     {
         MayBlock(file, line);
@@ -38,6 +41,9 @@ public static class CodeGuard
             Halt(_place, "has filled the stack: look for a method that calls itself without end");
         }
     }
+
+    /// <summary>A method begins that could be a handler.</summary>
+    public static void MayHandle(string file, int line) => Handling?.Invoke(file, line);
 
     public static void Repeat(string file, int line)
     {

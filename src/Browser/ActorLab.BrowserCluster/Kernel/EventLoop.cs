@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using ActorLab.Agent;
 using ActorLab.Seeded;
 using Akka.Actor;
 using Akka.Actor.Internal;
@@ -53,6 +54,9 @@ internal sealed class EventLoop
     /// <summary>Whether the nodes run a reader's code, which <see cref="CodeGuard"/> watches.</summary>
     public bool HasOwnCode { get; init; }
 
+    /// <summary>What the record of messages knows of the present step. Work inherits the cause of the step that makes it.</summary>
+    public RecordedThread Recorded { get; } = new();
+
     public TimeSpan Now => new(_now);
 
     /// <summary>Of the time of every step, and of every packet's bytes.</summary>
@@ -62,11 +66,11 @@ internal sealed class EventLoop
     public Dictionary<object, Alarm> Alarms { get; } = new(ReferenceEqualityComparer.Instance);
 
     /// <summary>Makes an <see cref="Action"/>, a task or an item of the thread pool ready to run.</summary>
-    public void Post(LoopProcess owner, object work) => _ready.Enqueue(new Work(owner, work));
+    public void Post(LoopProcess owner, object work) => _ready.Enqueue(new Work(owner, work, Recorded.Cause));
 
-    public void After(TimeSpan delay, LoopProcess owner, Action work) => Arm(delay, new Work(owner, work));
+    public void After(TimeSpan delay, LoopProcess owner, Action work) => Arm(delay, new Work(owner, work, Recorded.Cause));
 
-    public void After(TimeSpan delay, LoopProcess owner, Alarm work) => Arm(delay, new Work(owner, work));
+    public void After(TimeSpan delay, LoopProcess owner, Alarm work) => Arm(delay, new Work(owner, work, Recorded.Cause));
 
     /// <summary>Does something at once, as another process.</summary>
     public void As(LoopProcess other, Action work)
@@ -87,7 +91,7 @@ internal sealed class EventLoop
     {
         foreach (var work in process.Held ?? [])
         {
-            Post(process, work);
+            _ready.Enqueue((Work)work);
         }
 
         process.Held = null;
@@ -130,6 +134,7 @@ internal sealed class EventLoop
         var process = Process;
         var caller = ThreadContext.Capture();
         var blocked = CodeGuard.Place;
+        var cause = Recorded.Cause;
         var limit = _steps + MaxStepsAtOnce;
         new ThreadContext(null, null, null, NoContext).Restore();
         try
@@ -159,6 +164,7 @@ internal sealed class EventLoop
         finally
         {
             Process = process;
+            Recorded.Cause = cause;
             caller.Restore();
         }
     }
@@ -193,11 +199,12 @@ internal sealed class EventLoop
 
         if (work.Owner.Held is { } held)
         {
-            held.Add(work.Item);
+            held.Add(work);
             return;
         }
 
         Process = work.Owner;
+        Recorded.Cause = work.Owner == Driver ? 0 : work.Cause;
         _steps++;
         _drawsInStep = 0;
         AddToTrace((ulong)_now);
@@ -215,7 +222,7 @@ internal sealed class EventLoop
         }
     }
 
-    private sealed record Work(LoopProcess Owner, object Item);
+    private sealed record Work(LoopProcess Owner, object Item, int Cause);
 
     /// <summary>What a thread knows about its current work. The steps that run during a wait must not inherit it.</summary>
     private sealed record ThreadContext(ActorCell? Cell, Task? Task, SynchronizationContext? Synchronization, ExecutionContext? Execution)

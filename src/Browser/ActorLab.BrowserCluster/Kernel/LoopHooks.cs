@@ -136,6 +136,7 @@ internal static unsafe class LoopHooks
         {
             if (!IsOff)
             {
+                Loop.Recorded.Cause = period is 0 or Never ? Loop.Recorded.Cause : 0; // What has started it is no cause of each tick.
                 ChangeTimer(timer, period == 0 ? Never : period, period);
                 ((IThreadPoolWorkItem)timer).Execute();
             }

@@ -12,11 +12,17 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     /// <summary>The time between two moments.</summary>
     public const long Micros = 500_000;
 
-    public ClusterMoment(ClusterMoment? before, string move, LiveCluster cluster)
+    /// <param name="before">Null for the first.</param>
+    /// <param name="move">What leads here.</param>
+    /// <param name="cluster">It is at this moment.</param>
+    /// <param name="isHalt">See <see cref="IsHalt"/>.</param>
+    public ClusterMoment(ClusterMoment? before, string move, LiveCluster cluster, bool isHalt = false)
         : base(before, move)
     {
         var requests = cluster.Application.Users.Requests;
-        Akka = cluster.Look();
+        IsHalt = isHalt;
+        Akka = isHalt ? before!.Akka with { Now = Agent.Reported.Now, OwnLog = cluster.Log?.Lines } : cluster.Look();
+        Messages = cluster.Messages.Cut();
         Faults = cluster.InForce;
         Recorded = cluster.Record.All;
         Verdicts = cluster.Application.Verdicts(Time);
@@ -42,6 +48,23 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     public string Name => NameOf(Time);
 
     public AkkaFrame Akka { get; }
+
+    /// <summary>
+    /// Whether the nodes have halted at a message, between two regular moments. The inspector and the judges do not look then, so that
+    /// stepping changes nothing.
+    /// </summary>
+    public bool IsHalt { get; }
+
+    public MessageStretch Messages { get; }
+
+    /// <summary>The record of messages up to here.</summary>
+    public MessageRecord Record => new(
+        Path().ConvertAll(moment => moment.Messages.Steps), Messages.After ?? ActorsState.Empty,
+        node => Array.Find(Akka.Nodes, known => known.Name == node)?.Life ?? NodeState.Down, Time);
+
+    /// <summary>The line of the command that has led here; null if only time has passed.</summary>
+    public string? Command =>
+        Move != "" && TimedMove.Parse(Move).Line is var line && MessageCommands.StepsIn(line) is null ? line : null;
 
     public FaultPlan Faults { get; }
 
@@ -90,6 +113,8 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
 
     public static string NameOf(long time) => FormattableString.Invariant($"{time / 1e6:0.0} s");
 
+    public static string ExactNameOf(long time) => FormattableString.Invariant($"{time / 1e6:0.0000} s");
+
     /// <summary>What a command that acts has printed by this moment.</summary>
     public ReplyFrame ReplyTo(string id)
     {
@@ -109,9 +134,9 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     private Cached<EventFrame>[] MarksAfter(Cached<EventFrame>[] earlier)
     {
         EventFrame mark;
-        if (Move != "" && TimedMove.Parse(Move).Line is var line && !ChangedNothing(line))
+        if (Command is { } line && !ChangedNothing(line))
         {
-            mark = EventFrame.OfFault(Number, line.Split(' ', 2) is ["node" or "partition" or "cluster", var rest] ? rest : line);
+            mark = EventFrame.OfFault(Number, line.Split(' ', 2) is ["node" or "partition" or "cluster" or "message", var rest] ? rest : line);
         }
         else if ((Array.Find(News, told => told.Kind == AkkaEventKind.Decision) ?? News.FirstOrDefault()) is { } told)
         {

@@ -36,6 +36,7 @@ internal sealed partial class LiveCluster : IFaultHost
         repairs.AddRange(InForce.OfJournals.OfType<FaultAction.CrashAtWrite>().Select(fault => new FaultAction.Disarm(fault.Node)));
         repairs.AddRange(Ids.Select(node => new FaultAction.Resume(node)));
         repairs.ForEach(repair => Apply(repair));
+        Messages.Faults.EndAll();
     }
 
     public LinkRule Admit(LinkRule rule)
@@ -122,6 +123,7 @@ internal sealed partial class LiveCluster : IFaultHost
         var id = new NodeId(node.Name);
         TakeSnapshot(node);
         node.Process.IsDead = true;
+        Messages.Recorder.NodeEnds(node.Name);
         InForce = InForce.WithoutCrashAtWrite(id);
         node.Process.Transport?.Close();
         Judges.Ended(node.Name, Reported.Now);

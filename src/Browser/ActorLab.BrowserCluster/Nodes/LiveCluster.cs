@@ -19,12 +19,16 @@ internal sealed partial class LiveCluster
     /// <param name="setup">What the run starts from.</param>
     /// <param name="settings">The reader's own.</param>
     /// <param name="hasOwnCode">Whether <see cref="CodeGuard"/> watches the nodes.</param>
+    /// <param name="isOfProgram">See <see cref="ClusterMessages"/>.</param>
     /// <param name="begin">Makes what the nodes run.</param>
-    public LiveCluster(ClusterSetup setup, NodeSettings settings, bool hasOwnCode, Func<LiveCluster, IApplicationRun> begin)
+    public LiveCluster(
+        ClusterSetup setup, NodeSettings settings, bool hasOwnCode, Func<System.Reflection.Assembly, bool>? isOfProgram,
+        Func<LiveCluster, IApplicationRun> begin)
     {
         Setup = setup;
         Settings = settings;
         Loop = new EventLoop(setup.Seed) { HasOwnCode = hasOwnCode };
+        Messages = new ClusterMessages(this, isOfProgram);
         SharedStatics.Reset(setup.Seed);
         AgentEvent.Sink = (kind, subject, text) =>
             Judges.Hear(NodeProcess.Current.Name, new AgentEvent(Reported.Now, kind, subject, text));
@@ -43,6 +47,11 @@ internal sealed partial class LiveCluster
     public IApplicationRun Application { get; }
 
     public EventLoop Loop { get; }
+
+    public ClusterMessages Messages { get; }
+
+    /// <summary>What a reader's code prints and logs; null for the built-in application.</summary>
+    public OwnLog? Log { get; set; }
 
     public LoopNetwork Network { get; } = new();
 
@@ -98,7 +107,7 @@ internal sealed partial class LiveCluster
         _snapshots.Clear();
 
         var hasFaults = !InForce.Links.IsEmpty || !InForce.OfJournals.IsEmpty || living.Exists(node => node.IsDisturbed)
-            || InForce.Cuts.Any(cut => !HasEnded(cut.From) && !HasEnded(cut.To));
+            || Messages.Faults.AreInForce || InForce.Cuts.Any(cut => !HasEnded(cut.From) && !HasEnded(cut.To));
         Judges.IsDisturbed |= hasFaults || living.Count < Nodes.Count;
         Application.Users.Look(
             frame.Now, [.. frame.Nodes.Where(node => node.Life != NodeState.Down).Select(ViewOf)], hasFaults, living.Count < Nodes.Count);
@@ -125,6 +134,7 @@ internal sealed partial class LiveCluster
     {
         var node = new RunningNode(Loop, new NodeProcess(name, Network, Stores)) { Host = host };
         _nodes[name] = node;
+        Messages.Watch(node.Process);
         Distribute();
         return node;
     }

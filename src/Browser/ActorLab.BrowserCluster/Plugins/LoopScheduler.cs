@@ -65,6 +65,7 @@ internal sealed class LoopScheduler(Config config, ILoggingAdapter log) : Schedu
 
             if (interval > TimeSpan.Zero)
             {
+                scheduler._loop.Recorded.Cause = 0; // What has started it is no cause of each tick.
                 scheduler.Arm(interval, this);
             }
 

@@ -1,3 +1,4 @@
+using ActorLab.Applications;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Playground;
@@ -12,7 +13,27 @@ internal static class ClusterFrames
         $"Akka.NET {typeof(Akka.Actor.ActorSystem).Assembly.GetName().Version!.ToString(3)}", HasRoles: false, Decides: false,
         GivesUp: null, Variants: [], Faults: null, run.Application.Parameters, Descriptions.Of(run.Commands.Palettes));
 
-    public static Frame Of(ClusterRun run) => Of(run, run.Now) with { Events = run.Branch[^1].Marks, Play = PlayOf(run) };
+    /// <param name="run">At the moment that is shown.</param>
+    /// <param name="look">Null if the page does not show the actors.</param>
+    public static Frame Of(ClusterRun run, ActorsLook? look)
+    {
+        var frame = Of(run, run.Now) with { Events = run.Branch[^1].Marks, Play = PlayOf(run) };
+        if (look is null)
+        {
+            return frame;
+        }
+
+        var step = run.Cursor.Current;
+        return frame with
+        {
+            Akka = run.Now.Akka with { Actors = run.Cursor.FrameOf(look) },
+            Play = frame.Play! with
+            {
+                Name = step is null ? run.Now.Name : ClusterMoment.ExactNameOf(step.At),
+                Lines = step?.After is { File: { } file, Line: var line } ? [new SourceLine(file, line)] : [],
+            },
+        };
+    }
 
     /// <summary>Any moment, as the last one of a run without branches.</summary>
     public static Frame EndingAt(ClusterRun run, ClusterMoment last)
@@ -53,7 +74,7 @@ internal static class ClusterFrames
             Ending = now.Ending,
             Waiting = now.Ending is null ? Array.ConvertAll(now.Waiting, reply => reply.Id) : [],
             NextDue = now.Ending is null ? ahead?.Time ?? (now.Time + ClusterMoment.Micros) : null,
-            NextCommand = ahead is { Move: not ClusterRun.TimePasses } ? TimedMove.Parse(ahead.Move).Line : null,
+            NextCommand = ahead?.Command,
         };
     }
 

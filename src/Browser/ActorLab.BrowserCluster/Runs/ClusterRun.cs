@@ -17,6 +17,8 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
     private const int MaxKept = 9_000;
 
     private readonly Action<string> _report;
+    private readonly bool _recordsMessages;
+    private readonly KeptMessages _messages = new();
     private LiveCluster _cluster;
 
     /// <summary>The moment at which the nodes are; null if a move has failed half-way.</summary>
@@ -24,8 +26,10 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
     private int _kept;
 
     /// <exception cref="BadInput">The settings have a mistake.</exception>
-    public ClusterRun(ClusterSetup setup, IPageApplication application, Action<string> report)
+    public ClusterRun(ClusterSetup setup, IPageApplication application, Action<string> report, bool recordsMessages = true)
     {
+        _recordsMessages = recordsMessages;
+        Cursor = new MessageCursor(this);
         Setup = setup;
         Application = application;
         Settings = application.SettingsOf(setup.Hocon);
@@ -38,6 +42,8 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
     public ClusterSetup Setup { get; }
 
     public IPageApplication Application { get; }
+
+    public MessageCursor Cursor { get; }
 
     public Cached<JsonObject> SetupJson => field ??= Setup.ToJson();
 
@@ -87,6 +93,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
             return commands.Run(line);
         }
 
+        Cursor.Settle();
         Take(TimedMove.Of(Now.Time, line.Trim()));
         return Now.Reply!;
     }
@@ -127,12 +134,14 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
         Reach(from);
         _reached = Make(from, move);
         _kept++;
+        _messages.Add(_reached.Messages);
         return _reached;
     }
 
     private static BadInput TooLong() => new("A page keeps at most 75 minutes of a run, over all branches: start it again.");
 
-    private LiveCluster StartNodes() => new(Setup, Settings, Application.IsOwn, Application.Begin);
+    private LiveCluster StartNodes() =>
+        new(Setup, Settings, Application.IsOwn, _recordsMessages ? Application.IsOfProgram : null, Application.Begin);
 
     private ClusterConsole CommandsAt(ClusterMoment moment) =>
         new(moment, () => Reach(moment), Application.PalettesOf(Setup, () => Reach(moment)));
@@ -152,6 +161,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
         {
             _cluster = StartNodes();
             _cluster.Look();
+            _cluster.Messages.Cut();
             _reached = path[0];
         }
 
@@ -173,9 +183,11 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
     /// <summary>A command is refused before it changes anything.</summary>
     private ClusterMoment Make(ClusterMoment from, string move)
     {
-        if (move != TimePasses)
+        var line = move == TimePasses ? null : TimedMove.Parse(move).Line;
+        var reply = line is null ? null : CommandsAt(from).Run(line);
+        var steps = line is null ? null : MessageCommands.StepsIn(line);
+        if (line is not null && steps is null)
         {
-            var reply = CommandsAt(from).Run(TimedMove.Parse(move).Line);
             return new ClusterMoment(from, move, _cluster) { Reply = reply };
         }
 
@@ -186,22 +198,23 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
             return Interpreter.Reenter(() =>
             {
                 CodeGuard.BeginMoment(next);
-                _cluster.Loop.RunUntil(next);
-                return new ClusterMoment(from, move, _cluster);
+                var isHalt = _cluster.Messages.RunUntilHalt(steps, next);
+                return new ClusterMoment(from, move, _cluster, isHalt) { Reply = reply };
             });
         }
         catch (CodeHalted halted)
         {
-            return new ClusterMoment(from, move, _cluster) { Ending = halted.Message };
+            return new ClusterMoment(from, move, _cluster) { Reply = reply, Ending = halted.Message };
         }
         catch (Exception error) when (Application.IsOwn && error is not (TimeoutException or OutOfMemoryException))
         {
             var ending = $"The run was stopped, because {error.GetType().Name} was thrown outside any actor: {error.Message}";
-            return new ClusterMoment(from, move, _cluster) { Ending = SafeText.Shorten(ending, 400) };
+            return new ClusterMoment(from, move, _cluster) { Reply = reply, Ending = SafeText.Shorten(ending, 400) };
         }
         catch (TimeoutException busy)
         {
-            return new ClusterMoment(from, move, _cluster) { Ending = $"{busy.Message} An interval in the settings may be too short." };
+            var ending = $"{busy.Message} An interval in the settings may be too short.";
+            return new ClusterMoment(from, move, _cluster) { Reply = reply, Ending = ending };
         }
     }
 }

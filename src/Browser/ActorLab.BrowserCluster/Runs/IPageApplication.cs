@@ -13,6 +13,9 @@ internal interface IPageApplication
     /// <summary>Those of <see cref="ClusterSetup.Parameters"/> that have an effect on it.</summary>
     SettingFrame[] Parameters { get; }
 
+    /// <summary>Whether the actors and messages of an assembly are the application's own.</summary>
+    bool IsOfProgram(System.Reflection.Assembly assembly);
+
     string SummaryOf(ClusterSetup setup);
 
     /// <param name="hocon">What the reader has written under Settings; null if nothing was changed.</param>

@@ -21,7 +21,7 @@ internal static class ProgramHooks
     public static Type[] Owners =>
     [
         typeof(LoopHooks), typeof(ProgramHooks), typeof(ProcessHooks), typeof(ConsoleHooks), typeof(HostHooks), typeof(TypeHooks),
-        typeof(StoreHooks),
+        typeof(StoreHooks), typeof(MessageHooks),
     ];
 
     [Hook("Akka.Actor.ActorSystem", Create, "Akka", IsBefore = true)]

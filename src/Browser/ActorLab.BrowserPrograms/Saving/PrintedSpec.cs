@@ -91,8 +91,7 @@ internal static class PrintedSpec
         }
 
         var starts = NodeAddresses.Ports.Keys.Zip(program.Nodes).ToDictionary();
-        var typed = run.Now.Path().Where(moment => moment.Move != ClusterRun.TimePasses)
-            .Select(moment => TimedMove.Parse(moment.Move).Line);
+        var typed = run.Now.Path().Select(moment => moment.Command).OfType<string>();
         leftOut.AddRange(typed.Where(line => Commands.WordsOf(line) is not ["program", ..]));
         var hasFaults = leftOut.Count > 0;
         var firstFault = run.Now.Recorded.Select(fault => (long?)fault.At).FirstOrDefault(_ => hasFaults) ?? long.MaxValue;

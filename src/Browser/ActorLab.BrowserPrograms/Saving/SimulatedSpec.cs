@@ -25,8 +25,7 @@ internal static class SimulatedSpec
         var began = (moments.Find(HasBegun) ?? moments[^1]).Time;
         var nodes = program.Manifest is null ? run.Setup.Nodes : program.Nodes.Count;
         var hasScenario = program.Manifest?.Demands.Scenario.Length > 0;
-        leftOut.AddRange(moments.Where(moment => moment.Move != ClusterRun.TimePasses).Select(moment => TimedMove.Parse(moment.Move).Line)
-            .Where(line => hasScenario || !ShowsAsFault(line)));
+        leftOut.AddRange(moments.Select(moment => moment.Command).OfType<string>().Where(line => hasScenario || !ShowsAsFault(line)));
         var schedule = hasScenario ? [] : ScheduleOf(moments[^1].Recorded, began, NodeId.Range(nodes).ToSet(), leftOut);
 
         List<string> arguments = ["--faults", "none", "--runs", $"{Runs}", .. SettingsOf(run.Settings, leftOut)];

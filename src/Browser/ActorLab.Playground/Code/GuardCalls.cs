@@ -12,26 +12,36 @@ internal static class GuardCalls
 {
     public static byte[] Add(byte[] assembly, Func<string, byte[]> read) => Rewriting.Apply(assembly, read, AddTo);
 
+    /// <summary>For the lab's own actors, which need no guard: they only say which handler runs.</summary>
+    public static byte[] AddLines(byte[] assembly, Func<string, byte[]> read) =>
+        Rewriting.Apply(assembly, read, module => AddCalls(module, isGuarded: false));
+
     public static void AddTo(ModuleDefinition module)
     {
-        var cluster = new AssemblyNameReference("ActorLab.BrowserCluster", typeof(GuardCalls).Assembly.GetName().Version);
-        module.AssemblyReferences.Add(cluster);
-        var guard = new TypeReference(cluster.Name, "CodeGuard", module, cluster);
-        foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody))
-        {
-            Guard(method, guard);
-        }
-
+        var cluster = AddCalls(module, isGuarded: true);
         foreach (var method in module.GetMemberReferences().Where(IsNativeOfEnvironment))
         {
             method.DeclaringType = new TypeReference(cluster.Name, "OwnEnvironment", module, cluster);
         }
     }
 
+    private static AssemblyNameReference AddCalls(ModuleDefinition module, bool isGuarded)
+    {
+        var cluster = new AssemblyNameReference("ActorLab.BrowserCluster", typeof(GuardCalls).Assembly.GetName().Version);
+        module.AssemblyReferences.Add(cluster);
+        var guard = new TypeReference(cluster.Name, "CodeGuard", module, cluster);
+        foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody))
+        {
+            Guard(method, guard, isGuarded);
+        }
+
+        return cluster;
+    }
+
     private static bool IsNativeOfEnvironment(MemberReference member) =>
         member is { Name: "Exit" or "FailFast" or "GetCommandLineArgs", DeclaringType.FullName: "System.Environment" };
 
-    private static void Guard(MethodDefinition method, TypeReference guard)
+    private static void Guard(MethodDefinition method, TypeReference guard, bool isGuarded)
     {
         var points = method.DebugInformation.SequencePoints.Where(point => !point.IsHidden).ToList();
         if (points.Count == 0)
@@ -44,13 +54,24 @@ internal static class GuardCalls
         var calls = new List<(Instruction Before, string Check, SequencePoint Place)>();
         foreach (var instruction in body.Instructions)
         {
-            if (CheckFor(instruction) is { } check)
+            if (isGuarded && CheckFor(instruction) is { } check)
             {
                 calls.Add((instruction, check, points.FindLast(point => point.Offset <= instruction.Offset) ?? points[0]));
             }
         }
 
-        calls.Add((body.Instructions[0], "Enter", points[0]));
+        if (isGuarded)
+        {
+            calls.Add((body.Instructions[0], "Enter", points[0]));
+        }
+
+        // Akka also calls an actor's properties, such as its Timers.
+        if (!method.IsSpecialName)
+        {
+            var firstStatement = points.Find(point => point.EndLine > point.StartLine || point.EndColumn > point.StartColumn + 1);
+            calls.Add((body.Instructions[0], "MayHandle", firstStatement ?? points[0]));
+        }
+
         body.SimplifyMacros();
         foreach (var (before, check, place) in calls)
         {

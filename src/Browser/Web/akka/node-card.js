@@ -10,7 +10,7 @@ import { selfIn, toneOf } from "./words.js";
 /** @typedef {import("../run/frames.js").AkkaNode} AkkaNode */
 
 /** @param {AkkaNode} node */
-function standingOf({ life, view, isStandalone }) {
+export function standingOf({ life, view, isStandalone }) {
   if (life === "down") return { text: "not running", tone: "dim" };
   if (isStandalone && life === "running") return { text: life, tone: "good" };
   if (life !== "running" || !view) return { text: life, tone: life === "running" ? "dim" : "warn" };

@@ -13,7 +13,7 @@ const TICK_SPACING = 96;
 export function drawBackdrop(brush, scene, visible) {
   drawPartitions(brush, scene);
   drawIdle(brush, scene);
-  drawTicks(brush, scene, visible);
+  if (!scene.trace.data.sentences) drawTicks(brush, scene, visible);
   for (const y of scene.laneY.filter(y => y >= 0)) brush.path(GUTTER, y, scene.width, y).stroke("lane", 1.5);
   drawOutages(brush, scene);
 }
@@ -119,11 +119,11 @@ export function drawGutter(brush, { trace, settings, laneY, laneHeight }) {
   brush.block("card", 0, 0, GUTTER, brush.height);
   brush.block("line", GUTTER - 1, 0, 1, brush.height);
   const unit = settings.byTime ? "time" : "event";
-  brush.write("soft", trace.countsSteps ? "step" : unit, 14, 13);
+  if (!trace.data.sentences) brush.write("soft", trace.countsSteps ? "step" : unit, 14, 13);
   if (trace.kinds.has("fault")) brush.write("soft", "faults", 14, TOP - 6);
   for (const [lane, y] of laneY.entries()) {
     if (y < 0) continue;
-    brush.write("soft", brush.fitted(trace.data.lanes[lane][1], 74), GUTTER - 8, y + 4, "right");
+    brush.write("soft", brush.fitted(trace.data.lanes[lane][1], trace.data.sentences ? 88 : 74), GUTTER - 8, y + 4, "right");
     if (trace.illustration.traitors.includes(trace.laneName(lane))) brush.write("bad", "traitor", GUTTER - 8, y + 18, "right");
   }
   for (const [node, lanes] of trace.lanesOfNode.entries()) {

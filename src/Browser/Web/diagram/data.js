@@ -31,6 +31,7 @@
  * @property {string[]} nodes
  * @property {string[]} kinds
  * @property {string[]} texts
+ * @property {string[]} [sentences] By event, if the data brings its own words. The texts are then whole labels, and the diagram is compact.
  * @property {[node: number, role: string][]} lanes
  * @property {Record<"index" | "at" | "kind" | "lane" | "peer" | "cause" | "message" | "text", number[]>} events
  *   An event of a whole node has -2 - node as its lane.

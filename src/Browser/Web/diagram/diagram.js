@@ -26,20 +26,27 @@ export class SpaceTimeDiagram extends HTMLElement {
   #resize = () => this.#view.resize();
   #sizes = new ResizeObserver(this.#resize);
 
-  /** @param {import("./data.js").DiagramData} data It is not changed. */
-  constructor(data) {
+  /**
+   * @param {import("./data.js").DiagramData} data It is not changed.
+   * @param {(event: number) => void} [onClick] With it, the diagram is only its lanes, and its page says which event is chosen.
+   */
+  constructor(data, onClick) {
     super();
     const trace = new Trace(data);
     const scene = new Scene(trace);
     const jump = () => trace.mainEvent >= 0 && this.choose(trace.mainEvent, true);
     this.#scene = scene;
-    this.#view = new View(scene, event => this.choose(event));
+    this.#view = new View(scene, onClick ?? (event => this.choose(event)));
     this.#panel = new Panel(scene, event => this.choose(event, true));
     this.#player = new Player(scene, event => this.choose(event));
     this.#filters = new Filters(scene, () => this.#view.rearrange());
     this.#toolbar = new Toolbar(scene, this.#view, this.#player, this.#filters);
     this.#toolbar.keys.set("j", jump);
     fill(this.#scrub, { max: Math.max(0, trace.count - 1), input: () => this.choose(this.#scrub.valueAsNumber, true) });
+    if (onClick) {
+      this.append(make("div", { class: "middle" }, this.#view.element));
+      return;
+    }
     fill(this, { tabindex: -1 }, heading(scene), violationBanner(data, jump), this.#toolbar.element, this.#filters.element,
       make("div", { class: "middle" }, this.#view.element, this.#panel.element), this.#view.overview.element, this.#scrub, legend(scene));
     this.addEventListener("keydown", event => this.#onKey(event));

@@ -63,7 +63,7 @@ function drawEvent(brush, scene, event) {
   const room = next >= 0 ? scene.xOf(next) - scene.xOf(event) : 230;
   if (trace.events.lane[event] < 0 || room < 18) return;
   const label = scene.words.labels(event).find(text => brush.widthOf(text) <= room - 4);
-  if (label) brush.label(scene.shades && ink !== "concurrent" ? ink : "soft", label, scene.xOf(event) + 3, scene.yOf(event) + 19);
+  if (label) brush.label(trace.data.sentences ? "ink" : scene.shades && ink !== "concurrent" ? ink : "soft", label, scene.xOf(event) + 3, scene.yOf(event) + 19);
 }
 
 /** @type {(brush: Brush, kind: string, ink: string, x: number, y: number) => unknown} */

@@ -9,6 +9,7 @@ export const GUTTER = 128;
 export const ORIGIN = GUTTER + 14;
 export const TOP = 54;
 export const END = 120;
+const COMPACT_TOP = 6;
 const NODE_GAP = 10;
 // How far a message gets that does not arrive.
 const PART_WAY = 0.62;
@@ -55,9 +56,10 @@ export class Scene {
     const { lanes } = this.trace.data;
     const { hiddenNodes } = this.settings;
     const nodes = lanes.map(([node]) => node).filter(node => !hiddenNodes.has(node));
-    const room = height - TOP - 40 - NODE_GAP * new Set(nodes).size;
-    this.laneHeight = Math.min(96, Math.max(44, room / Math.max(1, nodes.length)));
-    let top = TOP;
+    const isCompact = Boolean(this.trace.data.sentences);
+    const room = height - (isCompact ? 2 * COMPACT_TOP : TOP + 40) - NODE_GAP * new Set(nodes).size;
+    this.laneHeight = Math.min(96, Math.max(isCompact ? 26 : 44, room / Math.max(1, nodes.length)));
+    let top = isCompact ? COMPACT_TOP : TOP;
     let previous = nodes[0];
     this.laneY = lanes.map(([node]) => {
       if (hiddenNodes.has(node)) return -1;

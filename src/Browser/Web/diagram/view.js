@@ -67,6 +67,7 @@ export class View {
     this.canvas.style.width = `${scene.width}px`;
     this.#setZoom(this.#brush ? scene.zoom : this.#firstZoom());
     this.#brush = new Brush(this.canvas, scene.width, height);
+    if (scene.trace.data.sentences) this.#brush.font("14px");
     this.overview.prepare();
     if (scene.chosen >= 0) this.reveal(scene.chosen, true);
     else this.#scrollTo(scene.axis.x[leftmost] ?? 0, ORIGIN);

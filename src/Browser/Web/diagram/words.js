@@ -77,6 +77,7 @@ export class Words {
   labels(event) {
     const text = this.#trace.text(this.#trace.events.text[event]);
     const kind = this.#trace.kindOf(event);
+    if (this.#trace.data.sentences && kind !== "drop") return withFirstWord(text);
     switch (kind) {
       case "deliver": case "operation": case "send": return this.messageLabels(text);
       case "note": return [6, 4, 3, 2, 1].map(words => text.split(" ", words).join(" "));
@@ -97,6 +98,7 @@ export class Words {
   /** @param {number} event */
   sentence(event) {
     const trace = this.#trace;
+    if (trace.data.sentences) return trace.data.sentences[event];
     const text = inFull(trace.text(trace.events.text[event]));
     const message = this.message(trace.events.message[event]);
     const peer = trace.laneName(trace.events.peer[event]);
@@ -120,7 +122,7 @@ export class Words {
 
   /** @param {number} event */
   placeAndSentence(event) {
-    return `${this.place(event)} ${this.sentence(event)}`;
+    return this.#trace.data.sentences ? this.sentence(event) : `${this.place(event)} ${this.sentence(event)}`;
   }
 
   /** @param {number} message */

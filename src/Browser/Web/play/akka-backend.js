@@ -29,6 +29,7 @@ export class AkkaBackend extends EngineBackend {
   /** @param {import("../run/page.js").PageNotice} notice */
   constructor(notice) {
     super(notice);
+    this.canChangeLook = true;
     this.engine.packs.add("akka");
     this.frames.add(({ akka }) => {
       if (isStandalone(akka)) this.firstCommand = "program output";
@@ -99,7 +100,20 @@ export class AkkaBackend extends EngineBackend {
 
   /** @param {import("../run/backend.js").Move} request */
   ask(request) {
-    return super.ask(request, SECONDS_OF_SILENCE, this.onProgress).finally(() => this.onProgress());
+    return super.ask({ ...request, actors: this.actorsLook }, SECONDS_OF_SILENCE, this.onProgress).finally(() => this.onProgress());
+  }
+
+  /** @type {EngineBackend["open"]} Another run has other actors and messages. A recorded opening has none. */
+  async open(saved) {
+    this.actorsLook &&= {};
+    const hasOpened = await super.open(saved);
+    if (hasOpened && this.actorsLook && !this.frame?.akka?.actors) await this.lookAtActors({});
+    return hasOpened;
+  }
+
+  /** @type {EngineBackend["searchRecord"]} */
+  async searchRecord(words, show) {
+    return (await this.ask({ do: "search", words, show })).lines;
   }
 
   /** @type {(hocon?: string) => Promise<import("../run/frames.js").SettingsReport>} A mistake is thrown. */

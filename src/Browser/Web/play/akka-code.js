@@ -21,6 +21,7 @@ export class AkkaCode extends CodePanel {
   #name = "";
   /** What the status last said about the open run. */
   #saidOfRun = "";
+  #hasMark = false;
   #earlier = make("p", { class: "earlier" });
   #backend;
   #player;
@@ -34,7 +35,10 @@ export class AkkaCode extends CodePanel {
     this.#backend = backend;
     this.#player = player;
     this.status.after(this.#earlier);
-    backend.frames.add(() => this.#reviseWhatRuns());
+    backend.frames.add(() => {
+      this.#reviseWhatRuns();
+      this.#markLine();
+    });
     backend.losses.add(() => this.#reviseWhatRuns("The run was stopped. Your text is kept."));
     this.append(make("div", { class: "buttons" }, button("Open a program…", openApplications), button("Download", () => this.#download())));
   }
@@ -103,6 +107,17 @@ export class AkkaCode extends CodePanel {
     if (!this.#saidOfRun || this.status.textContent !== this.#saidOfRun) return;
     this.#saidOfRun = text || this.#whatRuns();
     say(this.status, this.#saidOfRun);
+  }
+
+  /** The built-in bank names its files by where they were compiled. */
+  #markLine() {
+    const [{ file = "", number = 0 } = {}] = this.backend.frame?.play?.lines ?? [];
+    if (this.hidden || !this.work || number === 0 && !this.#hasMark) return;
+    const paths = Object.keys(this.work.files);
+    const path = paths.find(known => known === file) ?? paths.find(known => known.split("/").pop() === file.split(/[/\\]/).pop());
+    this.#hasMark = Boolean(path) && this.runsWhatIsShown;
+    if (path && this.#hasMark && this.sources.path !== path) this.sources.open(path);
+    this.sources.mark(path && this.#hasMark ? [{ file: path, number }] : []);
   }
 
   #whatRuns() {

@@ -8,6 +8,7 @@ import { moreMenu } from "../run/more.js";
 import { helpButton, PageNotice } from "../run/page.js";
 import { RunTransport } from "../run/transport.js";
 import { loadApplications } from "./akka-applications.js";
+import { attackOf } from "./akka-attack.js";
 import { AkkaBackend, isNormalEnd } from "./akka-backend.js";
 import { AkkaCode } from "./akka-code.js";
 import { openAkkaComparison } from "./akka-comparison.js";
@@ -42,6 +43,7 @@ export class AkkaPlayer extends HTMLElement {
   };
   #plainHelp = helpButton(...HELP_WITHOUT_CLUSTER);
   #hasCluster = true;
+  #attack = make("div", { class: "attack" });
   #question = make("div", { class: "question" });
   #progress = make("p", { class: "progress", role: "status" });
   /** @type {Saved | undefined} The run that new code or settings will take: the open one, or that of a link. */
@@ -88,10 +90,13 @@ export class AkkaPlayer extends HTMLElement {
     put(this.bar, this.#title, make("div", { class: "buttons" }, make("a", { href: "#new", class: "new-program" }, "New program"), menu));
     this.#console = new ConsolePanel(side, backend, () => this.#needsColumn());
     cluster.actions.append(nextEvent, this.#console.opener);
+    cluster.actions.prepend(this.#view.actorsBar?.steps ?? "");
     side.prepend(this.#question, this.#puzzle);
     this.#view.verdict.append(this.#ending, this.#code.whose);
     this.#view.console.head.append(promptOf(backend));
     this.#view.arrangeCalmly(transport, how);
+    this.#view.about.after(this.#view.actorsBar?.views ?? "");
+    this.#view.remarks.after(this.#attack);
     this.#view.centre.append(branchesOf(backend, { canCompare: false }));
     this.#view.state.hidden = true; // Before the first frame, it would take half of an editor's height.
     this.#view.extras.append(this.#code, this.#settings);
@@ -117,12 +122,13 @@ export class AkkaPlayer extends HTMLElement {
     const work = new AkkaWork(folder, this.backend.notice, drop ? `drop:${drop.name}` : codeKey, edits);
     if (drop?.files) work.changeAll(drop.files);
     const application = folder.name === BANK ? undefined : (await loadApplications(folder.kind)).find(({ name }) => name === folder.name);
-    const run = application && !saved.branches ? await runOf(application, "example") : saved;
+    const run = application && !saved.branches ? await runOf({ script: application.opening, ...application }, "example") : saved;
     if (visit !== this.#visits) return false;
     // Settings can name types, so those of a stranger are read first, like code.
     const hasForeignSettings = saved.setup.hocon !== undefined && !isTrusted;
     const needsCompiler = Boolean(edits || application || !work.hasOriginals);
     this.#application = application;
+    this.backend.actorsLook = needsCompiler ? {} : undefined;
     this.#next = run;
     this.#hasBroughtRun = run === saved && Boolean(codeKey);
     this.#code.setWork(work, drop?.name);
@@ -131,6 +137,7 @@ export class AkkaPlayer extends HTMLElement {
     this.#setPhase(hasForeignSettings || needsCompiler ? "editing" : "loading");
     this.#settings.begin(run.setup, hasForeignSettings, folder.kind === "program" && folder.name !== BANK);
     this.#puzzle.pose(application);
+    put(this.#attack, application?.attack && attackOf(application, this.backend, attack => this.#run(attack)));
     put(this.#question, question && make("details", { open: "" }, make("summary", {}, question.title), question.answer));
     this.#view.about.hidden = Boolean(question ?? this.#puzzle.posed);
     const codeShown = this.#code.show(needsCompiler || Boolean(showsCode));
@@ -222,6 +229,7 @@ export class AkkaPlayer extends HTMLElement {
   #show({ about, play, akka }) {
     const hasCluster = !isStandalone(akka);
     if (hasCluster !== this.#hasCluster) this.#showCluster(hasCluster);
+    for (const part of [this.#ofCluster.how, this.#ofCluster.nextEvent]) part.hidden = !hasCluster || Boolean(akka?.actors);
     say(this.#ending, play?.ending);
     this.#ending.classList.toggle("bad", !isNormalEnd(play?.ending ?? ""));
     if (play?.saved.branches?.length !== this.#next?.branches?.length) this.#unfinished = undefined;

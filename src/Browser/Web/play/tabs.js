@@ -35,6 +35,7 @@ export class TopicTabs extends HTMLElement {
       tab("Explore", `#${topic.opens}`),
       tab("Puzzles", (topic.name === AKKA || puzzlesOf(topic).length > 0) && `#puzzles/${topic.name}`),
       codeOpener ?? tab("Code", `#code/${topic.opens}`),
+      tab("As actors", topic.actors && `#${AKKA}/${topic.actors}`),
       tab("Read", chapterOf(lesson)),
     ]);
   }

@@ -16,8 +16,8 @@
  * @typedef {{name: string, summary: string, paper: string, scenarios: string[], values: Record<string, number>, nodes: number, role?: string,
  *   title: string, aliases: string[], seed: number, users?: string, moves?: string[], at?: number,
  *   puzzles: {name: string, goal: string}[]}} Algorithm
- * @typedef {{name: string, title: string, opens: string, idea: string, lessons?: string[], aliases?: string[]}} Topic
- *   A card of the front page. It `opens` a scenario or a model.
+ * @typedef {{name: string, title: string, opens: string, idea: string, lessons?: string[], aliases?: string[], actors?: string}} Topic
+ *   A card of the front page. It `opens` a scenario or a model. `actors` is an example that has its algorithm as ordinary actors.
  * @typedef {{name: string, summary: string, paper: string, hasRoles: boolean, isLock: boolean}} Model
  * @typedef {{file: string, assemblies: string[]}} Pack
  * @typedef {{holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
@@ -34,8 +34,10 @@
  *   script: string[], shows: string}} Question About Akka.Cluster. Each line of its script is a time in seconds and a command, and the last
  *   has only a time. A spec looks for the words of `shows` on the page.
  * @typedef {{name: string, title: string, summary: string, values?: Record<string, number>, settings?: string[], script?: string[],
- *   answersFrom?: number, hint?: string, fix?: {file: string, wrong: string, right: string}}} Application
- *   A program that a reader can edit. One with a script, like that of a question, is a puzzle.
+ *   answersFrom?: number, hint?: string, fix?: {file: string, wrong: string, right: string}, topic?: string,
+ *   opening?: string[], attack?: string[]}} Application
+ *   A program that a reader can edit. One with a script, like that of a question, is a puzzle. One with an attack has a
+ *   mistake that those moves bring out.
  * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own, exercise, actors or program.
  * @typedef {{saved?: Saved, folder?: Folder, edits?: import("./work.js").Edits, puzzle?: string, shows?: string[], valency?: boolean,
  *   hidesFigure?: boolean, showsCode?: boolean, question?: Question,

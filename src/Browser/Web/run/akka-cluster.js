@@ -5,6 +5,8 @@ import { viewOf } from "../stage/view.js";
 import { openMemberMenu, openShardMenu } from "./akka-menus.js";
 import { chartsOf } from "./charts.js";
 import { FollowedEntity } from "./followed-entity.js";
+import { ActorsBar } from "./actors-bar.js";
+import { ProgramActors } from "./program-actors.js";
 import { ProgramConsole } from "./program-console.js";
 
 export class AkkaCluster extends HTMLElement {
@@ -17,8 +19,9 @@ export class AkkaCluster extends HTMLElement {
   constructor(backend) {
     super();
     const followed = new FollowedEntity(backend, this.#stage);
+    this.bar = new ActorsBar(backend);
     this.hidden = true;
-    this.append(this.#stage, followed.element, new ProgramConsole(backend), this.#users);
+    this.append(this.bar.views, this.#stage, new ProgramActors(backend), followed.element, new ProgramConsole(backend), this.#users);
     onEvent(this, "member", (name, card) => openMemberMenu(backend, name, card));
     onEvent(this, "shard", ({ region, shard }, tile) => openShardMenu(region, shard, tile, entity => followed.follow(entity)));
     backend.frames.add(() => this.#show(backend));
@@ -37,10 +40,13 @@ export class AkkaCluster extends HTMLElement {
     this.hidden = !frame?.akka;
     if (!frame?.akka) return;
     this.#users.hidden = !frame.isApplication || (!load && periods.length === 0);
+    this.#stage.hidden = Boolean(frame.akka.actors);
+    this.#chart.hidden = this.#stage.hidden;
+    say(this.#totals, load?.remark ?? " ");
+    if (this.#stage.hidden) return;
     const width = this.#chart.clientWidth;
     update(this.#chart, [Math.floor(frame.now / 2e6), periods.at(-1), width],
       () => chartsOf(frame, periods, width, { hasLatency: false }));
-    say(this.#totals, load?.remark ?? " ");
     this.#stage.isCompact = !frame.isApplication;
     this.#stage.canHeal = Boolean(commands?.find("partition", "heal"));
     this.#stage.show(frame.akka, viewOf(frame, scenario).sides);

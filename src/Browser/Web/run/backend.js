@@ -13,6 +13,8 @@ import { Commands } from "./commands.js";
  * @typedef {import("./frames.js").RowFrame} Row
  * @typedef {{do: string} & Record<string, unknown>} Move Such as step, back, go `to` a moment, or take an offered `move`.
  *
+ * @typedef {{node?: string, actor?: number, follows?: number, withAkka?: boolean}} ActorsLook See the C# record of that name.
+ *
  * The console's protocol:
  * @typedef {string | {text: string, tone?: string}} Cell
  * @typedef {{line?: Cell | Cell[], table?: {title?: string, columns: {name: string}[], rows: Cell[][]}, data?: unknown,
@@ -41,6 +43,12 @@ export class Backend {
   isLive = false;
   /** False while the newest frame may be out of date. */
   isConnected = true;
+  /** @type {ActorsLook | undefined} What the frames are to have of a program's actors; undefined for nothing. */
+  actorsLook;
+  /** Whether it has a record of messages, so that lookAtActors and searchRecord work. */
+  canChangeLook = false;
+  /** Whether that record has Akka's own messages too. */
+  hasAkkasMessages = true;
   /** @type {Listeners<Frame>} */
   frames = new Listeners();
   /** @type {Listeners<{now: number, slow?: number}>} The same frame, at another time or speed. */
@@ -77,6 +85,17 @@ export class Backend {
   /** @type {(move: Move, seconds?: number) => Promise<boolean>} Resolves to whether it worked, once its frame is out. */
   tryTo() {
     return Promise.resolve(false);
+  }
+
+  /** @param {ActorsLook | undefined} look Resolves once a frame has it. */
+  async lookAtActors(look) {
+    this.actorsLook = look;
+    await this.tryTo({ do: "stay" });
+  }
+
+  /** @type {(words: string, show: string) => Promise<import("./frames.js").RecordLine[]>} The newest first. */
+  searchRecord() {
+    return Promise.reject(unsupported());
   }
 
   /** @type {(call: Call, signal?: AbortSignal) => AsyncIterable<Output>} The last output has the exit code. */

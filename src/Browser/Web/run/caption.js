@@ -32,13 +32,19 @@ function captionOfCluster({ explanation: [sentence], events: [event] }) {
   return event && make("p", {}, make("span", { class: "cause" }, `At ${seconds(event.at)}: `), beginningOf(event.text));
 }
 
+/** @param {import("./frames.js").AkkaFrame} akka While it plays, what the cluster waits for matters more than a message. */
+const isAboutActors = akka =>
+  Boolean(akka.actors) && (akka.actors?.isStep || isStandalone(akka) || (akka.explanation[0]?.topic === "calm" && Boolean(akka.actors?.caption)));
+
 export class RunCaption extends HTMLElement {
   /** @param {import("./backend.js").Backend} backend */
   constructor(backend) {
     super();
     backend.frames.add(frame => {
       const { akka, isApplication } = frame;
-      this.hidden = isStandalone(akka);
+      this.hidden = isStandalone(akka) && !akka?.actors;
+      const ofActors = akka && isAboutActors(akka) ? akka.actors?.caption ?? "" : undefined;
+      if (ofActors !== undefined) return update(this, ofActors, () => make("p", {}, ofActors));
       if (akka && isApplication) return update(this, [akka.explanation[0], akka.events[0]], () => captionOfCluster(akka));
       const turns = backend.scenario?.time?.steps.map(step => step.turn) ?? [];
       // Whoever steers has just chosen the last step, whatever it did.

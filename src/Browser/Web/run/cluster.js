@@ -98,6 +98,7 @@ export class RunCluster extends HTMLElement {
     this.#stage.hidden = Boolean(frame.isApplication);
     this.#add.hidden = !frame.isApplication || isStandalone(frame.akka) || !commands.find("node", "add");
     for (const action of this.#onOldest) Object.assign(action, { hidden: this.#add.hidden, disabled: !this.#oldest() });
+    this.#onOldest[0].hidden ||= Boolean(frame.akka?.actors);
     this.grouping.hidden = actors.every(actor => actor.isMain);
     this.fieldsOpener.hidden = !actors.some(actor => actor.face) && (!frame.akka || isStandalone(frame.akka));
     this.#kill.hidden = !scenario?.hasLeaders || !commands.find("node", "kill");

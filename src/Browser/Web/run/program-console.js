@@ -23,7 +23,7 @@ export class ProgramConsole extends HTMLElement {
   #reader = make("select", { "aria-label": "The node that gets the line" });
   #form = make("form", { submit: (/** @type {Event} */ event) => this.#send(event) },
     this.#reader, this.#input, make("button", {}, "Enter"));
-  #wholeOutput = button("All output", () => openWholeOutput(this.#backend));
+  #wholeOutput = button("All output", () => openWholeOutput(this.#backend), { class: "whole-output" });
   #replaced = button("", () => this.#showReplaced());
   #finish = button("Finish and check", () => this.#check(), { title: WHAT_FINISH_DOES });
   #backend;

@@ -26,6 +26,7 @@ export class RunView extends HTMLElement {
   constructor(backend, akka) {
     super();
     this.backend = backend;
+    this.actorsBar = akka?.cluster.bar;
     this.verdict = new RunVerdict(backend);
     this.offers = new RunOffers(backend);
     this.console = new RunConsole(backend);

@@ -12,6 +12,8 @@ const LANE = 6;
 const MIN_LENGTH = 96;
 const MIN_SHARE = 0.1;
 const PROBES = [0.15, 0.3, 0.4, 0.5, 0.6, 0.7, 0.85];
+const FINE_PROBES = Array.from({ length: 18 }, (_, i) => (i + 1.5) / 20);
+const MAX_BULGE = 58;
 
 /** @type {(one: Size, other: Size) => boolean} */
 export const overlap = (one, other) =>
@@ -55,6 +57,17 @@ function across(from, to) {
   return [start, { ...start, x }, { ...end, x }, end];
 }
 
+/** @type {(from: Size, to: Size, sign: number) => Curve} A shallow arc on one side of the straight way. */
+function bow(from, to, sign) {
+  const [start, , , end] = straight(from, to);
+  const length = Math.hypot(end.x - start.x, end.y - start.y) || 1;
+  const bulge = sign * Math.min(MAX_BULGE, length / 2) / length;
+  /** @param {number} part */
+  const control = part =>
+    ({ x: start.x + (end.x - start.x) * part - (end.y - start.y) * bulge, y: start.y + (end.y - start.y) * part + (end.x - start.x) * bulge });
+  return [start, control(0.15), control(0.85), end];
+}
+
 /** The floor of the stage, and what stands on it. */
 export class Floor {
   /**
@@ -94,17 +107,25 @@ export class Floor {
   /**
    * @param {Size} from
    * @param {Size} to
+   * @param {{isCrowded?: boolean}} [floor] Among many small cards, a short way is better than a wide arc.
    * @returns {Curve} The plainest of the ways that pass under the fewest cards.
    */
-  route(from, to) {
+  route(from, to, { isCrowded = false } = {}) {
     const ways = from === to ? [] : [straight(from, to)];
     if (2 * Math.abs(to.x - from.x) > from.width + to.width) ways.push(across(from, to));
     const minLength = Math.min(MIN_LENGTH, MIN_SHARE * this.width);
+    if (isCrowded && from !== to) return this.#clearest([...ways, bow(from, to, -1), bow(from, to, 1)]);
     const direct = ways.filter(([start, , , end]) => Math.hypot(end.x - start.x, end.y - start.y) > minLength);
     /** @param {Curve} curve */
     const hidden = curve => PROBES.filter(part => !this.isFree({ ...along(curve, part), width: 4, height: 4 })).length;
     return [...direct, this.#arc(from, to, "x", -1), this.#arc(from, to, "x", 1), this.#arc(from, to, "y", -1), this.#arc(from, to, "y", 1)]
       .reduce((best, curve) => hidden(curve) < hidden(best) ? curve : best);
+  }
+
+  /** @param {Curve[]} curves The first of those that stay on the floor and pass under the least. */
+  #clearest(curves) {
+    const costs = curves.map(curve => FINE_PROBES.filter(part => !this.isFree({ ...along(curve, part), width: 2, height: 2 })).length);
+    return curves[costs.indexOf(Math.min(...costs))];
   }
 
   /**

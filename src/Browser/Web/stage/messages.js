@@ -1,15 +1,17 @@
 // The messages on a stage. Each says what it carries where there is room, and is a dot where there is none.
 import { draw, make } from "../base/dom.js";
 import { shorten } from "../base/words.js";
-import { along, pathOf } from "./geometry.js";
+import { along, Floor, pathOf } from "./geometry.js";
 import { inkIn } from "./inks.js";
 import { spelledOut } from "./numbers.js";
 
 /**
  * @typedef {import("../run/backend.js").Flight} HeldFlight
  * @typedef {Pick<HeldFlight, "id" | "left" | "due"> & {waitsForDisk?: boolean, isSample?: boolean,
+ *   played?: {ink: string, rest: number, title: string, insists: boolean},
  *   message: Pick<HeldFlight["message"], "to" | "name" | "label" | "isLie" | "lostTo"> & {key: {from: string}}}} Flight
- *   A sample has arrived long ago, and cannot be clicked.
+ *   A sample has arrived long ago, and cannot be clicked. One that is `played` appears when it leaves, and stays at its `rest`.
+ *   If it `insists`, it keeps its label even where that covers an actor.
  * @typedef {import("./geometry.js").Curve} Curve
  * @typedef {{flight: Flight, pill: HTMLElement, wire: SVGElement, size?: {width: number, height: number}, curve?: Curve}} Drawn
  */
@@ -21,10 +23,15 @@ const MAX_LETTERS = 34;
 export const WAITING = 0.7;
 const SHIFTS = [0, -0.03, 0.03, -0.07, 0.07, -0.12, 0.12, -0.2, 0.2, -0.3, 0.3, -0.45, 0.45];
 
+/** @param {string} id A browser draws no marker that lies in another, hidden stage, so each stage has its own. */
+export const arrowhead = id => draw("marker",
+  { id, viewBox: "0 0 8 8", refX: 8, refY: 4, markerWidth: 11, markerHeight: 11, markerUnits: "userSpaceOnUse", orient: "auto" },
+  draw("path", { d: "M0 0L8 4L0 8z" }));
+
 /** @type {(flight: Flight, now: number) => number} How far along its way it is, from 0 to 1. */
-function progressOf({ left, due, message }, now) {
+function progressOf({ left, due, message, played }, now) {
   if (due === undefined) return WAITING;
-  return Math.min(1, Math.max(0, (now - left) / (due - left || Infinity))) * (message.lostTo ? 0.5 : 1);
+  return Math.min(1, Math.max(0, (now - left) / (due - left || Infinity))) * (played?.rest ?? (message.lostTo ? 0.5 : 1));
 }
 
 /**
@@ -77,20 +84,24 @@ export class Messages {
 
   /**
    * @param {number} now
-   * @param {import("./geometry.js").Floor} floor
+   * @param {Floor} floor
    */
   place(now, floor) {
     /** @type {Map<Curve, number>} */
     const ahead = new Map();
+    const ofLabels = new Floor(floor.width, floor.height, []);
     let labels = 0;
     for (const { flight, pill, wire, curve = [], size = DOT } of this.#drawn.values()) {
-      pill.hidden = Boolean(flight.isSample) && (now < flight.left || now > (flight.due ?? 0));
-      wire.style.display = pill.hidden ? "none" : "";
+      const isAbsent = flight.played ? now < flight.left : Boolean(flight.isSample) && (now < flight.left || now > (flight.due ?? 0));
+      pill.hidden = isAbsent || (Boolean(flight.played) && flight.message.label === "");
+      wire.style.display = isAbsent ? "none" : "";
       if (pill.hidden) continue;
       const limit = ahead.get(curve) ?? 1;
       const wanted = Math.min(limit, progressOf(flight, now));
       ahead.set(curve, Math.max(0.3, wanted - 0.05));
-      const roomy = labels++ < MAX_LABELS && floor.take(placesNear(curve, wanted, limit, size), size);
+      const roomy = labels++ < MAX_LABELS && (floor.take(placesNear(curve, wanted, limit, size), size)
+        ?? (flight.played?.insists && ofLabels.take(placesNear(curve, wanted, limit, size), size)));
+      if (roomy) for (const taken of [floor.taken, ofLabels.taken]) taken.push({ ...roomy, ...size });
       const { x, y } = roomy || floor.take(placesNear(curve, wanted, limit, DOT), DOT) || along(curve, wanted);
       pill.classList.toggle("dot", !roomy);
       pill.style.translate = `calc(${x}px - 50%) calc(${y}px - 50%)`;
@@ -104,9 +115,10 @@ export class Messages {
    */
   #add(flight, inks) {
     const { name, label, key, to, isLie, lostTo } = flight.message;
-    const looks = `${isLie ? "bad lie" : inkIn(label ?? "", inks) ?? "dim"}${lostTo ? " lost" : ""}${flight.waitsForDisk ? " unsent" : ""}`;
+    const looks = flight.played?.ink
+      ?? `${isLie ? "bad lie" : inkIn(label ?? "", inks) ?? "dim"}${lostTo ? " lost" : ""}${flight.waitsForDisk ? " unsent" : ""}`;
     const text = make("span", {}, isLie && "lie: ", shorten(spelledOut(label ?? name, this.numberName), MAX_LETTERS));
-    const title = `${name} from ${key.from} to ${to}`;
+    const title = flight.played?.title ?? `${name} from ${key.from} to ${to}`;
     const click = () => pill.dispatchEvent(new CustomEvent("message", { bubbles: true, detail: drawn.flight }));
     /** @param {Event} event */
     const contextmenu = event => {

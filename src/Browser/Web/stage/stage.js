@@ -8,7 +8,7 @@ import { inksOf } from "./inks.js";
 import { addKnife } from "./knife.js";
 import { arrange, shapeOf, sizesFor } from "./layout.js";
 import { logWindowOf } from "./log.js";
-import { Messages } from "./messages.js";
+import { arrowhead, Messages } from "./messages.js";
 import { outcomesOf } from "./outcomes.js";
 import { Overlay } from "./overlay.js";
 
@@ -24,10 +24,6 @@ import { Overlay } from "./overlay.js";
 const USUAL_HORIZON_MS = 500;
 /** In pixels. Arrows end outside the arc of a timer. */
 const AROUND_SHAPE = 9;
-
-/** @param {string} id */
-const arrowhead = id => draw("marker", { id, viewBox: "0 0 8 8", refX: 8, refY: 4, markerWidth: 11, markerHeight: 11, markerUnits: "userSpaceOnUse", orient: "auto" },
-  draw("path", { d: "M0 0L8 4L0 8z" }));
 
 /** @type {(actor: Placed, other: Placed) => Size} An arrow ends at the shape, or at the words if it would cross those. */
 function endOf(actor, other) {
@@ -78,7 +74,7 @@ export class ActorStage extends HTMLElement {
     this.#resizes.observe(this);
     if (this.#scene.isConnected) return;
     const knife = addKnife(this.#scene, () => this.#placed.filter(actor => actor.isMain));
-    const id = `arrowhead-${Math.random()}`; // a browser draws no marker that lies in another, hidden stage
+    const id = `arrowhead-${Math.random()}`;
     for (const arrows of [this.#overlay.lines, this.#messages.wires]) arrows.setAttribute("marker-end", `url(#${id})`);
     const wires = draw("svg", { "aria-hidden": "true" }, arrowhead(id), this.#overlay.lines, this.#messages.wires, knife);
     put(this.#scene, wires, this.#cast, this.#overlay.labels, this.#messages.pills);

@@ -19,6 +19,9 @@ internal sealed class JournalFaults
     /// <summary>Null for a healthy journal.</summary>
     public JournalFault? Fault { get; set; }
 
+    /// <summary>Asked with the persistence ids of each write. A fault that it gives strikes only that write.</summary>
+    public Func<string[], JournalFault?>? FaultOfWrite { get; set; }
+
     /// <summary>How long a call takes, for a simulated database, which would take no time at all. Null for a real one.</summary>
     public Func<TimeSpan>? Latency { get; set; }
 
@@ -47,7 +50,13 @@ internal sealed class JournalFaults
     public async Task<IImmutableList<Exception>> Write(string journal, string[] ids, Func<Task<IImmutableList<Exception>>> write)
     {
         Interlocked.Increment(ref _writes);
-        var fault = Fault;
+        var aimed = FaultOfWrite?.Invoke(ids);
+        if (aimed?.Fails == true)
+        {
+            throw new IOException("The lab makes this write fail.");
+        }
+
+        var fault = aimed ?? Fault;
         if (fault?.Rejects == true && !ids.Any(IsOfSharding))
         {
             Interlocked.Increment(ref _rejected);

@@ -41,6 +41,7 @@ internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
         {
             if (!peer.Admits())
             {
+                _links.Struck?.Invoke(packet.Payload.Memory, PacketFate.Cut);
                 return;
             }
 
@@ -63,7 +64,18 @@ internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
         }
 
         _links.Sending?.Invoke(_peer.Name, payload.Memory);
-        return _peer.Fate() is not { } delay || Send(payload, delay);
+        if (_peer.Fate() is not { } delay)
+        {
+            _links.Struck?.Invoke(payload.Memory, _peer.IsMute ? PacketFate.Cut : PacketFate.Dropped);
+            return true;
+        }
+
+        if (delay > TimeSpan.Zero)
+        {
+            _links.Struck?.Invoke(payload.Memory, PacketFate.Delayed);
+        }
+
+        return Send(payload, delay);
     }
 
     [Obsolete("Akka calls it through the overload with a reason.")]

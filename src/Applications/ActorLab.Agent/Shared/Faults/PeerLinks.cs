@@ -24,12 +24,22 @@ internal sealed class PeerLinks(string self, Dictionary<string, int> ports, Func
 
     public Action<string, ReadOnlyMemory<byte>>? Received { get; set; }
 
+    /// <summary>Told each packet that a fault strikes.</summary>
+    public Action<ReadOnlyMemory<byte>, PacketFate>? Struck { get; set; }
+
     /// <summary>Turns a port that a program has chosen itself into the port by which the lab knows that node.</summary>
     public Func<int?, int?> LabPortOf { get; init; } = port => port;
 
     public PeerLink? At(string? host, int? port) => isOfNode(host, port) ? At(port) : null;
 
     public PeerLink? At(int? port) => LabPortOf(port) == ports[self] ? _own : _byPort.GetValueOrDefault(LabPortOf(port) ?? 0);
+}
+
+internal enum PacketFate
+{
+    Cut,
+    Dropped,
+    Delayed,
 }
 
 /// <summary>The faults of the link to one node, and what they did. Safe for any thread.</summary>

@@ -1,0 +1,59 @@
+// Measures what the record of messages costs in the browser: the bank with and without it, by turns.
+// After the address, it takes the parts to run: cost, and hour. Without a name, it runs the first.
+import { address, launch, report } from "./browser.mjs";
+
+const ROUNDS = 7;
+const WARM_SECONDS = 10;
+const MEASURED_SECONDS = 6;
+
+const browser = await launch();
+const page = await browser.newPage();
+await page.goto(`${address}#akka`);
+await page.waitForSelector("akka-stage .node");
+await page.evaluate(() => document.querySelector("akka-player").backend.pause());
+
+/** @param {Record<string, unknown>} request */
+const ask = request => page.evaluate(sent => document.querySelector("akka-player").backend.ask(sent), request);
+
+/** @type {(rate: number, recordsMessages: boolean) => Promise<unknown>} */
+const open = (rate, recordsMessages) => ask({ do: "open", recordsMessages, saved: { setup: { name: "akka", values: { rate } } } });
+
+/** The worker has one thread, and nothing else runs, so the time that passes is its processor time. */
+async function cost() {
+  for (const rate of [4, 100]) {
+    const ratios = [];
+    const hashes = new Set();
+    for (let round = 0; round < ROUNDS; round++) {
+      const millis = new Map();
+      for (const records of round % 2 ? [true, false] : [false, true]) {
+        await open(rate, records);
+        await ask({ do: "go", time: WARM_SECONDS * 1e6 });
+        const start = performance.now();
+        await ask({ do: "go", time: (WARM_SECONDS + MEASURED_SECONDS) * 1e6 });
+        millis.set(records, performance.now() - start);
+        hashes.add((await ask({ do: "report" })).traceHash);
+      }
+      ratios.push(100 * millis.get(true) / millis.get(false));
+    }
+    report(`${rate} requests a second, with the record to without`, ratios, "%");
+    console.log(`  ${hashes.size} trace hash in all these runs`);
+  }
+}
+
+/** The memory of WebAssembly never shrinks, so its size at the end is its peak. */
+async function hour() {
+  await open(4, true);
+  await ask({ do: "go", time: 3600e6 });
+  const { remark } = (await page.evaluate(async () => {
+    const { backend } = document.querySelector("akka-player");
+    await backend.lookAtActors({});
+    return backend.frame.akka.actors;
+  }));
+  const sizes = await Promise.all(page.workers().map(worker => worker.evaluate(() => globalThis.getDotnetRuntime?.(0)?.localHeapViewU8().length)));
+  console.log(`after an hour the engine has ${Math.round(Math.max(...sizes.filter(Boolean)) / 1e6)} MB. ${remark}`);
+}
+
+const parts = process.argv.length > 3 ? process.argv.slice(3) : ["cost"];
+if (parts.includes("cost")) await cost();
+if (parts.includes("hour")) await hour();
+await browser.close();

@@ -1,0 +1,198 @@
+using System.Collections;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using Akka.Actor;
+
+namespace ActorLab.Agent;
+
+/// <summary>
+/// Takes a <see cref="Glimpse"/> of a message or an actor. It reads fields and calls only .NET's own collections, so it runs none of the
+/// program's code. Its limits also end a cycle.
+/// </summary>
+internal sealed class GlimpseReader
+{
+    private const int MaxFields = 6, MaxItems = 4, MaxLetters = 60, MaxDepth = 2;
+    private const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
+    private static readonly string[] Unnamed = [""];
+
+    private readonly Dictionary<Type, Reading> _readings = [];
+
+    private enum Form
+    {
+        Plain,
+        Fields,
+        Items,
+
+        /// <summary>Only the name of its class is shown.</summary>
+        Opaque,
+    }
+
+    /// <summary>The type and the first line of the innermost cause.</summary>
+    public static string Describe(Exception thrown)
+    {
+        var cause = thrown;
+        while (cause.InnerException is { } inner)
+        {
+            cause = inner;
+        }
+
+        // A class of the program's may override Message.
+        var text = IsOfFramework(cause.GetType()) ? cause.Message : MessageOf(cause);
+        var line = text?.Split('\n')[0].TrimEnd('.', '\r') ?? "";
+        return line == "" ? cause.GetType().Name : $"{cause.GetType().Name}: {Shorten(line, 3 * MaxLetters)}";
+    }
+
+    public Glimpse Of(object value) => Copy(value, MaxDepth) switch
+    {
+        Glimpse glimpse => glimpse,
+        var plain => new Glimpse("", Unnamed, [plain]),
+    };
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_message")]
+    private static extern ref string? MessageOf(Exception thrown);
+
+    private static string Shorten(string text, int max) => text.Length > max ? $"{text[..max]}…" : text;
+
+    private static bool IsOfFramework(Type type) => type.Assembly.FullName!.Split('.', ',')[0] is "System" or "Microsoft" or "Akka";
+
+    private static Reading ReadingOf(Type type)
+    {
+        var name = ObjectText.NameOf(type);
+        var isOfDotNet = type.Assembly.FullName!.StartsWith("System", StringComparison.Ordinal);
+        if (type.IsPrimitive || type.IsEnum || (isOfDotNet && type.IsValueType && typeof(IFormattable).IsAssignableFrom(type)))
+        {
+            return new Reading(Form.Plain, name);
+        }
+
+        // A view or a read-only wrapper would call the collection behind it, which may be the program's.
+        var isCollection = isOfDotNet && !type.IsNested && typeof(IEnumerable).IsAssignableFrom(type) && name != "ImmutableArray"
+            && type.Namespace is "System.Collections.Generic" or "System.Collections.Immutable" or "System.Collections.Concurrent";
+        if (type.IsArray || (isCollection && type.GetProperty("Count") is not null))
+        {
+            return new Reading(Form.Items, name) { Count = type.GetProperty("Count") };
+        }
+
+        if (isOfDotNet && name is not ("KeyValuePair" or "ValueTuple" or "Tuple"))
+        {
+            return new Reading(Form.Opaque, name);
+        }
+
+        var fields = FieldsOf(type).Take(MaxFields).ToArray();
+        var names = Array.ConvertAll(fields, field => field.Name.Split('>')[0].TrimStart('<', '_'));
+        return new Reading(Form.Fields, isOfDotNet ? "" : name)
+        {
+            Names = names,
+            Fields = [.. fields.Select((field, place) => ObjectText.IsSecret(names[place]) ? null : field)],
+        };
+    }
+
+    /// <summary>Of an actor, the fields that can change come first. Its references, services and Akka's own fields are left out.</summary>
+    private static IEnumerable<FieldInfo> FieldsOf(Type type)
+    {
+        var isActor = typeof(ActorBase).IsAssignableFrom(type);
+        var fields = new List<FieldInfo>();
+        for (var owner = type; owner is not null && !(isActor && IsOfFramework(owner)); owner = owner.BaseType)
+        {
+            fields.AddRange(owner.GetFields(Declared).Where(field => !typeof(Delegate).IsAssignableFrom(field.FieldType)));
+        }
+
+        return isActor
+            ? fields.Where(IsState).OrderBy(field => !field.IsInitOnly ? 0 : field.FieldType.IsGenericType ? 1 : 2)
+            : fields;
+    }
+
+    private static bool IsState(FieldInfo field) => !field.Name.StartsWith("<PersistenceId>", StringComparison.Ordinal)
+        && field.FieldType switch
+        {
+            var type when type.Namespace?.StartsWith("System.Collections", StringComparison.Ordinal) == true || type.IsArray => true,
+            var type when IsOfFramework(type) => type == typeof(string) || type == typeof(object)
+                || (type.IsValueType && type.Namespace == "System"),
+            var type => !type.IsInterface || !field.IsInitOnly,
+        };
+
+    private object? Copy(object? value, int depth)
+    {
+        switch (value)
+        {
+            case null or int or long or bool:
+                return value;
+            case string text:
+                return Shorten(text, MaxLetters);
+            case ActorRefWithCell or Akka.Remote.RemoteActorRef:
+                return ((IActorRef)value).Path.Name;
+            case IActorRef:
+                return "a reference"; // The path of a promise is made when it is first read.
+            case Address address:
+                return $"{address.Host}:{address.Port}";
+            case Exception thrown:
+                return Describe(thrown);
+            default:
+                break;
+        }
+
+        var type = value.GetType();
+        if (!_readings.TryGetValue(type, out var reading))
+        {
+            reading = _readings[type] = ReadingOf(type);
+        }
+
+        return reading.Form switch
+        {
+            Form.Plain => value,
+            Form.Items => CopyItems(value, reading, depth),
+            Form.Fields when depth > 0 && reading.Fields.Length > 0 => CopyFields(value, reading, depth),
+            _ => reading.Bare,
+        };
+    }
+
+    private Glimpse CopyFields(object owner, Reading reading, int depth)
+    {
+        var values = new object?[reading.Fields.Length];
+        for (var place = 0; place < values.Length; place++)
+        {
+            values[place] = reading.Fields[place] is { } field ? Copy(field.GetValue(owner), depth - 1) : "***";
+        }
+
+        return new Glimpse(reading.Name, reading.Names, values);
+    }
+
+    private Glimpse CopyItems(object collection, Reading reading, int depth)
+    {
+        var count = collection is ICollection known ? known.Count : (int)reading.Count!.GetValue(collection)!;
+        var items = new List<object?>();
+        try
+        {
+            foreach (var item in depth > 0 && count <= MaxItems ? (IEnumerable)collection : Array.Empty<object>())
+            {
+                items.Add(Copy(IsUnderSecretKey(item) ? "***" : item, item?.GetType().IsValueType == true ? depth : depth - 1));
+            }
+        }
+        catch (InvalidOperationException)
+        {
+            items.Clear(); // Another thread has changed it.
+        }
+
+        return new Glimpse("", null, [.. items]) { Count = count };
+    }
+
+    private static bool IsUnderSecretKey(object? item) => item switch
+    {
+        KeyValuePair<string, string> pair => ObjectText.IsSecret(pair.Key),
+        KeyValuePair<string, object> pair => ObjectText.IsSecret(pair.Key),
+        _ => false,
+    };
+
+    /// <summary>How the objects of one class are read.</summary>
+    private sealed record Reading(Form Form, string Name)
+    {
+        public string[] Names { get; init; } = [];
+
+        /// <summary>A field that looks like a secret is null here.</summary>
+        public FieldInfo?[] Fields { get; init; } = [];
+
+        public PropertyInfo? Count { get; init; }
+
+        public Glimpse Bare { get; } = new(Name, [], []);
+    }
+}

@@ -1,0 +1,166 @@
+using Akka.Persistence;
+
+namespace ActorLab.Agent;
+
+// A persistent actor's writes and recoveries. A journal answers through an actor that reorders, so answers are matched by their numbers.
+internal sealed partial class MessageRecorder
+{
+    /// <returns>False if it is an ordinary message.</returns>
+    private bool RecordWithJournal(WatchedActor? teller, WatchedActor? receiver, object message)
+    {
+        if (receiver is null || (teller?.Kind != PlaceKind.Own && receiver.Kind != PlaceKind.Own))
+        {
+            return false;
+        }
+
+        if (teller?.Kind == PlaceKind.Own && message is WriteMessages batch)
+        {
+            RecordWrites(teller, teller.Journal ??= new JournalTraffic(receiver.Place), batch);
+        }
+        else if (teller?.Kind == PlaceKind.Own && message is ReplayMessages)
+        {
+            teller.Journal ??= new JournalTraffic(receiver.Place);
+            Post(CauseIn(teller), teller.Place, receiver, message, Glimpse.Worded("recover", "recover", "recover"), isOwn: true);
+        }
+        else if (receiver.Journal is { } traffic && message is IJournalResponse)
+        {
+            RecordAnswer(receiver, traffic, message);
+        }
+        else if (teller?.Kind == PlaceKind.Own && message is not (IJournalRequest or SaveSnapshot or DeleteSnapshot or DeleteSnapshots))
+        {
+            // The permit to recover, and the search for a snapshot, say nothing about the program.
+            teller.LastHop = Post(CauseIn(teller), teller.Place, receiver, message, _glimpses.Of(message), isOwn: false);
+        }
+        else if (message is LoadSnapshotResult || message.GetType().Name == "RecoveryPermitGranted")
+        {
+            var source = teller?.Place ?? receiver.Place;
+            Post(receiver.LastHop?.Id ?? 0, source, receiver, message, _glimpses.Of(message), isOwn: false);
+        }
+        else
+        {
+            return false;
+        }
+
+        return true;
+    }
+
+    private Hop Post(int cause, ActorPlace from, WatchedActor to, object message, Glimpse glimpse, bool isOwn)
+    {
+        var hop = Send(cause, from, to.Place, glimpse, isOwn ? HopTraits.Own : HopTraits.None);
+        Reach(hop, to.Self, to, message, message);
+        return hop;
+    }
+
+    private Hop Send(int cause, ActorPlace from, ActorPlace to, Glimpse message, HopTraits traits, string? persistenceId = null)
+    {
+        var hop = new Hop(++_lastHop, cause, Reported.Now, from, to, message, traits) { PersistenceId = persistenceId };
+        Write(new MessageStep(hop.At, HopEvent.Sent, from, hop));
+        return hop;
+    }
+
+    private void RecordWrites(WatchedActor actor, JournalTraffic traffic, WriteMessages batch)
+    {
+        foreach (var envelope in batch.Messages)
+        {
+            var cause = traffic.TakeCause(envelope) ?? CauseIn(actor);
+            if (envelope is AtomicWrite { Payload: IReadOnlyList<IPersistentRepresentation> events } write)
+            {
+                var glimpse = _glimpses.Of(events[0].Payload);
+                var what = glimpse.After(events.Count > 1 ? $"persist {events.Count} events:" : "persist");
+                var hop = Send(cause, actor.Place, traffic.Journal, what, HopTraits.Own | HopTraits.Write, write.PersistenceId);
+                traffic.Writes.Add((write.HighestSequenceNr, hop));
+            }
+            else
+            {
+                traffic.Deferred.Enqueue(cause);
+            }
+        }
+    }
+
+    private void RecordAnswer(WatchedActor actor, JournalTraffic traffic, object message)
+    {
+        var (written, word, failure) = message switch
+        {
+            WriteMessageSuccess success => (success.Persistent, "stored", null),
+            WriteMessageFailure failed => (failed.Persistent, "not stored:", failed.Cause),
+            WriteMessageRejected rejected => (rejected.Persistent, "rejected:", rejected.Cause),
+            _ => ((IPersistentRepresentation?)null, "", (Exception?)null),
+        };
+        var write = written is null ? null : traffic.TakeWrite(written.SequenceNr);
+        if (write is not null)
+        {
+            var reason = failure is null ? null : $"the journal has not stored it: {GlimpseReader.Describe(failure)}";
+            Write(reason is null ? HopEvent.Handled : HopEvent.Lost, traffic.Journal, write, reason);
+        }
+
+        var (cause, glimpse, isOwn) = message switch
+        {
+            _ when written is not null => (write?.Id ?? 0, _glimpses.Of(written.Payload).After(word), true),
+            LoopMessageSuccess looped =>
+                (traffic.Deferred.TryDequeue(out var deferred) ? deferred : 0, _glimpses.Of(looped.Message).After("deferred"), true),
+            RecoverySuccess => (host.Thread.Cause, Glimpse.Worded("recovered", "recovered", "recovered"), true),
+            ReplayedMessage replayed => (host.Thread.Cause, _glimpses.Of(replayed.Persistent.Payload).After("replay"), false),
+            WriteMessagesSuccessful or WriteMessagesFailed => (0, _glimpses.Of(message), false),
+            _ => (host.Thread.Cause, _glimpses.Of(message), true),
+        };
+        Post(cause, traffic.Journal, actor, message, glimpse, isOwn);
+    }
+}
+
+/// <summary>What one persistent actor has under way to its journal.</summary>
+internal sealed class JournalTraffic(ActorPlace journal)
+{
+    /// <summary>What waits in the actor for the write before it, each with the hop that has caused it.</summary>
+    private readonly List<(object Envelope, int Cause)> _batched = [];
+
+    public ActorPlace Journal => journal;
+
+    /// <summary>Each with the number of its last event.</summary>
+    public List<(long Last, Hop Hop)> Writes { get; } = [];
+
+    /// <summary>The causes of the handlers that are deferred until the writes before them are done.</summary>
+    public Queue<int> Deferred { get; } = new();
+
+    /// <summary>Called at the end of a turn. With <c>PersistAsync</c>, its events may leave only in a later one.</summary>
+    public void NoticeBatch(WatchedActor actor)
+    {
+        if (Writes.Count > 0 && actor.InHand is { } posted
+            && Inspected.JournalBatch.Peek(Inspected.Instance.Peek(actor.Cell)) is System.Collections.IList batch)
+        {
+            for (var place = _batched.Count; place < batch.Count; place++)
+            {
+                _batched.Add((batch[place]!, posted.Hop.Id));
+            }
+        }
+    }
+
+    public int? TakeCause(object envelope)
+    {
+        if (_batched is not [var first, ..] || first.Envelope != envelope)
+        {
+            _batched.Clear();
+            return null;
+        }
+
+        _batched.RemoveAt(0);
+        return first.Cause;
+    }
+
+    /// <summary>The write that has this event. It is done with at its last one.</summary>
+    public Hop? TakeWrite(long number)
+    {
+        var place = Writes.FindIndex(write => write.Last >= number);
+        if (place < 0)
+        {
+            return null;
+        }
+
+        var (last, hop) = Writes[place];
+        if (last == number)
+        {
+            Writes.RemoveAt(place);
+        }
+
+        return hop;
+    }
+}

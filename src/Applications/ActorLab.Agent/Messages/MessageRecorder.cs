@@ -1,0 +1,307 @@
+using Akka.Actor;
+using Akka.Actor.Internal;
+using Akka.Routing;
+
+namespace ActorLab.Agent;
+
+/// <summary>
+/// Writes the record of messages. Its host calls it where Akka tells, takes and publishes. It only reads: it sends nothing, draws no
+/// number and calls no code of the program, so a run is the same without it. It is not safe for several threads.
+/// </summary>
+/// <remarks>
+/// This file follows a message into a mailbox. The others have an actor's turns and life, <c>Ask</c>, remoting, and the journal.
+/// </remarks>
+internal sealed partial class MessageRecorder(IRecordedHost host)
+{
+    private const int MaxEnvelopes = 6;
+
+    private readonly WatchedActors _actors = new(host);
+    private readonly GlimpseReader _glimpses = new();
+    private readonly Dictionary<Type, MessageClass> _classes = [];
+    private readonly List<MessageStep> _steps = [];
+    private readonly List<MessageStep> _afterTurn = [];
+    private int _lastHop;
+
+    /// <summary>Told each step when it is written.</summary>
+    public Action<MessageStep>? Written { get; set; }
+
+    /// <summary>Hands over the steps since the last call.</summary>
+    public MessageStep[] Cut()
+    {
+        EndTurn();
+        ReadStreams();
+        var steps = _steps.ToArray();
+        _steps.Clear();
+        return steps;
+    }
+
+    public void Write(HopEvent what, ActorPlace actor, Hop? hop, string? text = null) =>
+        Write(new MessageStep(Reported.Now, what, actor, hop) { Text = text });
+
+    public ActorPlace CodeOn(string node) => _actors.CodeOn(node);
+
+    /// <returns>Whether <see cref="Intercept"/> has taken the message, which must then not be delivered.</returns>
+    public bool Told(IActorRef to, object message, IActorRef? sender)
+    {
+        var thread = host.Thread;
+        var kind = ClassOf(message);
+        thread.Told++;
+        if (kind.IsRemoteSend || kind.IsNoise)
+        {
+            NoticeRemoting(to, message, kind);
+            return false;
+        }
+
+        var receiver = to is ActorRefWithCell local ? _actors.Of(local) : null;
+        if (receiver?.Kind == PlaceKind.Plumbing || (receiver is null && to.GetType().Assembly == typeof(MessageRecorder).Assembly))
+        {
+            return false;
+        }
+
+        if (message == thread.LastAnswer && to is DeadLetterActorRef && IsPromise(sender))
+        {
+            return false;
+        }
+
+        var content = kind.Content is null ? message : ContentOf(message);
+        if (thread.Arriving is { } arriving && thread.Routers.Count == 0 && to is IInternalActorRef { IsLocal: true })
+        {
+            return Arrives(arriving, to, receiver, message, content, sender);
+        }
+
+        var teller = thread.Routers.Count > 0 ? thread.Routers.Peek() : Running(thread);
+        if (kind.IsOfPersistence && RecordWithJournal(teller, receiver, message))
+        {
+            return false;
+        }
+
+        if (Record(teller, to, receiver, message, content, sender) is not { } hop)
+        {
+            return false;
+        }
+
+        if (hop.Is(HopTraits.Remote))
+        {
+            thread.Leaving = hop;
+        }
+        else
+        {
+            Reach(hop, to, receiver, message, content);
+        }
+
+        return false;
+    }
+
+    /// <summary>A router begins to hand a message on. Its routees get it before <see cref="HasRouted"/>.</summary>
+    public void Routes(ActorCell cell, object message)
+    {
+        var router = _actors.Of((ActorRefWithCell)cell.Self);
+        host.Thread.Routers.Push(router);
+        router.HasHandedOn = false;
+        router.InHand = message is RouterManagementMessage or IAutoReceivedMessage ? null : router.Take(message);
+        if (router.InHand?.Hop is { } hop && hop.Is(HopTraits.Own))
+        {
+            Write(HopEvent.Taken, router.Place, hop);
+        }
+    }
+
+    public void HasRouted()
+    {
+        if (host.Thread.Routers.TryPop(out var router) && router.InHand?.Hop is { } hop)
+        {
+            router.InHand = null;
+            if (!router.HasHandedOn && hop.Is(HopTraits.Own))
+            {
+                Write(HopEvent.Lost, router.Place, hop, "the router has handed it to no routee");
+            }
+        }
+    }
+
+    private void Write(MessageStep step)
+    {
+        if (_afterTurn.Count > 0 && step.At > _afterTurn[0].At)
+        {
+            EndTurn();
+        }
+
+        _steps.Add(step);
+        Written?.Invoke(step);
+    }
+
+    /// <summary>An answer or a dead letter arrives within the <c>Tell</c>. It reads better after the turn that has sent it.</summary>
+    private void WriteArrival(HopEvent what, ActorPlace actor, Hop hop, string? text = null)
+    {
+        var step = new MessageStep(Reported.Now, what, actor, hop) { Text = text };
+        if (Running(host.Thread) is { Kind: PlaceKind.Own, InHand: not null })
+        {
+            _afterTurn.Add(step);
+        }
+        else
+        {
+            Write(step);
+        }
+    }
+
+    private void EndTurn()
+    {
+        if (_afterTurn.Count > 0)
+        {
+            var steps = _afterTurn.ToArray();
+            _afterTurn.Clear();
+            Array.ForEach(steps, Write);
+        }
+    }
+
+    private MessageClass ClassOf(object message)
+    {
+        var type = message.GetType();
+        return _classes.TryGetValue(type, out var known) ? known : _classes[type] = new MessageClass(type, host);
+    }
+
+    private object ContentOf(object message)
+    {
+        var content = message;
+        for (var depth = 0; depth < MaxEnvelopes && ClassOf(content).Content?.GetValue(content) is { } inner; depth++)
+        {
+            content = inner;
+        }
+
+        return content;
+    }
+
+    private WatchedActor? Running(RecordedThread thread) =>
+        InternalCurrentActorCellKeeper.Current is { } cell ? ActorOf(cell, thread) : null;
+
+    private WatchedActor ActorOf(ActorCell cell, RecordedThread thread)
+    {
+        if (thread.Actor?.Cell != cell)
+        {
+            thread.Actor = _actors.Of((ActorRefWithCell)cell.Self);
+            thread.Actor.Cell = cell;
+        }
+
+        return thread.Actor;
+    }
+
+    /// <returns>Null for the ticks that Akka's own actors send themselves.</returns>
+    private Hop? Record(WatchedActor? teller, IActorRef to, WatchedActor? receiver, object message, object content, IActorRef? sender)
+    {
+        var kind = ClassOf(content);
+        var isTimer = teller is null && ClassOf(message).IsTimer;
+        if (isTimer && !kind.IsOfProgram && receiver?.Kind != PlaceKind.Own)
+        {
+            return null;
+        }
+
+        var earlier = teller is null || teller.Kind == PlaceKind.Own ? null : HandedOn(teller, content);
+        var question = receiver is null ? QuestionAt(to) : null;
+        var asker = earlier is null && IsPromise(sender) ? NewPromise(sender!) : null;
+        var isRemote = to is IInternalActorRef { IsLocal: false };
+        var isOwn = kind.IsOfProgram || teller?.Kind == PlaceKind.Own || receiver?.Kind == PlaceKind.Own || earlier is not null
+            || question?.Hop.Is(HopTraits.Own) == true || (teller is null && (kind.IsOfDotNet || (kind.IsOfReplicator && asker is not null)));
+        var traits = (isOwn ? HopTraits.Own : 0) | (isRemote ? HopTraits.Remote : 0) | (isTimer ? HopTraits.Timer : 0)
+            | (earlier is null ? 0 : HopTraits.HandedOn) | (asker is null ? 0 : HopTraits.Question);
+
+        var target = receiver?.Place ?? question?.Hop.From ?? PlaceOf(to, message, isRemote);
+        var source = teller?.Place ?? (isTimer ? target : _actors.CodeOn(asker?.Node ?? host.Node ?? target.Node));
+        var glimpse = earlier is not null && earlier.Content == content ? earlier.Hop.Message : _glimpses.Of(content);
+        var hop = new Hop(++_lastHop, earlier?.Hop.Id ?? CauseIn(teller), Reported.Now, source, target, glimpse, traits)
+        {
+            Answers = question?.Hop.Id ?? 0,
+        };
+        if (asker is { } promise)
+        {
+            Asks(promise, hop);
+        }
+
+        Write(new MessageStep(hop.At, HopEvent.Sent, source, hop));
+        return hop;
+    }
+
+    /// <summary>A stream may emit an element long after it came, so the message that it is handling is no cause.</summary>
+    private int CauseIn(WatchedActor? teller) => teller switch
+    {
+        { Kind: PlaceKind.Stream or PlaceKind.Plumbing } => 0,
+        { InHand: { } handled } => handled.Hop.Id,
+        { IsHandling: true } => 0,
+        _ => host.Thread.Cause,
+    };
+
+    /// <summary>The message of the program's that one of Akka's actors is now passing on, at once or out of its buffer.</summary>
+    private PostedMessage? HandedOn(WatchedActor teller, object content)
+    {
+        var inHand = teller.InHand;
+        if (inHand?.Hop.Is(HopTraits.Own) == true && (inHand.Content == content || IsTakenOutOf(inHand, teller, content)))
+        {
+            teller.HasHandedOn = true;
+            return inHand;
+        }
+
+        for (var place = 0; place < teller.Kept.Count; place++)
+        {
+            var kept = teller.Kept[place];
+            if (kept.Content == content || IsTakenOutOf(kept, teller, content))
+            {
+                teller.Kept.RemoveAt(place);
+                return kept;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>A region's extractor may take the message for an entity out of an envelope of the program's.</summary>
+    private bool IsTakenOutOf(PostedMessage posted, WatchedActor teller, object content) =>
+        teller.Kind is PlaceKind.Region or PlaceKind.Shard && !ClassOf(content).IsOfAkka
+        && (posted == teller.InHand || ObjectText.FieldsOf(posted.Content).Any(field => field.Value == content));
+
+    /// <summary>The place of a reference that has no mailbox here.</summary>
+    private ActorPlace PlaceOf(IActorRef to, object message, bool isRemote)
+    {
+        var below = (message as ActorSelectionMessage)?.Elements;
+        if (isRemote)
+        {
+            var node = host.NodeOf(to.Path.Address);
+            return to.Path.Parent?.Name == "temp" ? _actors.CodeOn(node) : _actors.At(node, to.Path, below);
+        }
+
+        return to is EmptyLocalActorRef or Nobody ? _actors.At(host.Node ?? "", to.Path) : _actors.CodeOn(host.Node ?? "");
+    }
+
+    /// <summary>The message is on its receiver's node.</summary>
+    private void Reach(Hop hop, IActorRef to, WatchedActor? receiver, object message, object content)
+    {
+        var thread = host.Thread;
+        thread.Last = null;
+        if (receiver is { HasStopped: false })
+        {
+            thread.Last = new PostedMessage(message, content, hop, receiver);
+            receiver.Waiting.Add(thread.Last);
+        }
+        else if (receiver is not null)
+        {
+            WriteArrival(HopEvent.Lost, receiver.Place, hop, $"{receiver.Place.Name} had stopped, so it became a dead letter");
+        }
+        else if (QuestionAt(to) is { } question)
+        {
+            Answer(question, hop, content);
+        }
+        else if (to is EmptyLocalActorRef or Nobody || IsPromise(to))
+        {
+            WriteArrival(HopEvent.Lost, hop.To, hop, WhyDeadLetter(hop, to));
+        }
+        else if (hop.Is(HopTraits.Own))
+        {
+            Write(HopEvent.Handled, hop.To, hop); // A reference without a mailbox deals with it at once.
+        }
+    }
+
+    private static string WhyDeadLetter(Hop hop, IActorRef to) => to switch
+    {
+        _ when IsPromise(to) || hop.To.Kind == PlaceKind.Code || hop.To.Path.StartsWith("/temp/", StringComparison.Ordinal) =>
+            "no Ask was waiting for it any more, so it became a dead letter",
+        DeadLetterActorRef or Nobody when hop.From.Kind != PlaceKind.Own => $"{hop.From.Name} has sent it to the dead letters",
+        DeadLetterActorRef or Nobody => "it was sent to the dead letters, as a reply is when its message has no sender",
+        _ => $"no actor was at {hop.To.Path}, so it became a dead letter",
+    };
+}

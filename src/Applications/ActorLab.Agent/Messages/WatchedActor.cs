@@ -1,0 +1,103 @@
+using Akka.Actor;
+
+namespace ActorLab.Agent;
+
+/// <summary>A message in a mailbox, a stash or a buffer. It is known again by its identity.</summary>
+/// <param name="message">As it was told.</param>
+/// <param name="content">The same out of Akka's envelopes.</param>
+/// <param name="hop">That has brought it.</param>
+/// <param name="receiver">Who has it.</param>
+internal sealed class PostedMessage(object message, object content, Hop hop, WatchedActor receiver)
+{
+    public object Message => message;
+
+    public object Content => content;
+
+    public Hop Hop => hop;
+
+    public WatchedActor Receiver => receiver;
+
+    public bool IsStashed { get; set; }
+}
+
+/// <summary>What a <see cref="MessageRecorder"/> keeps about a living actor.</summary>
+internal sealed class WatchedActor(ActorPlace place, IActorRef self)
+{
+    public ActorPlace Place => place;
+
+    public IActorRef Self => self;
+
+    public PlaceKind Kind { get; } = place.Kind;
+
+    /// <summary>Whether it is the actor of remoting that delivers what has arrived.</summary>
+    public bool IsReader { get; } = place is { Kind: PlaceKind.Plumbing, Type: "EndpointReader" };
+
+    /// <summary>Null until it has started, or has taken a message.</summary>
+    public ActorCell? Cell { get; set; }
+
+    public bool HasStarted { get; set; }
+
+    public bool HasStopped { get; set; }
+
+    /// <summary>Its mailbox and its stash, the oldest first.</summary>
+    public List<PostedMessage> Waiting { get; } = [];
+
+    /// <summary>The program's messages that an actor of Akka's has taken, and has not handed on.</summary>
+    public List<PostedMessage> Kept => field ??= [];
+
+    /// <summary>Null between messages, and for one that was not recorded.</summary>
+    public PostedMessage? InHand { get; set; }
+
+    /// <summary>Whether it is within a handler, as opposed to its constructor or its supervision.</summary>
+    public bool IsHandling { get; set; }
+
+    public bool IsAwaiting { get; set; }
+
+    public bool HasHandedOn { get; set; }
+
+    /// <summary>How the present turn ends, unless its handler simply returns.</summary>
+    public (HopEvent What, string? Text)? Outcome { get; set; }
+
+    /// <summary>The last one that it has handled, or at which it has thrown.</summary>
+    public Hop? LastHop { get; set; }
+
+    public (string? File, int Line) Handler { get; set; }
+
+    /// <summary>The newest is last.</summary>
+    public List<string?> Behaviours => field ??= [];
+
+    /// <summary>Null until it persists or recovers.</summary>
+    public JournalTraffic? Journal { get; set; }
+
+    /// <summary>Of a stream: as they were last recorded.</summary>
+    public StreamStage[] Stages { get; set; } = [];
+
+    /// <summary>A stashed message may come back without its envelope. One that was not stashed goes first.</summary>
+    public PostedMessage? Take(object message)
+    {
+        var found = -1;
+        for (var i = 0; i < Waiting.Count; i++)
+        {
+            var posted = Waiting[i];
+            if (!posted.IsStashed && posted.Message == message)
+            {
+                found = i;
+                break;
+            }
+
+            if (found < 0 && posted.IsStashed && (posted.Message == message || posted.Content == message))
+            {
+                found = i;
+            }
+        }
+
+        if (found < 0)
+        {
+            return null;
+        }
+
+        var taken = Waiting[found];
+        Waiting.RemoveAt(found);
+        return taken;
+    }
+}

@@ -1,0 +1,248 @@
+using ActorLab.Agent;
+
+namespace ActorLab.Applications;
+
+/// <summary>One actor, after some steps of the record.</summary>
+/// <param name="place">Which one.</param>
+/// <param name="owner">Stands for the only <see cref="ActorsState"/> that may change it. Later ones share it, or copy it first.</param>
+internal sealed class ActorState(ActorPlace place, object owner)
+{
+    public ActorPlace Place => place;
+
+    public object Owner => owner;
+
+    public ActorGlimpse? Glimpse { get; set; }
+
+    public List<Hop> Mailbox { get; private init; } = [];
+
+    /// <summary>Also the buffer of a region or a proxy.</summary>
+    public List<Hop> Stash { get; private init; } = [];
+
+    /// <summary>The step at which its handler has reached an <c>await</c>, while it waits there.</summary>
+    public MessageStep? Awaits { get; set; }
+
+    /// <summary>Its last start, failure, restart or stop.</summary>
+    public MessageStep? Life { get; set; }
+
+    public StreamStage[]? Stages { get; set; }
+
+    public bool HasStopped => Life?.What == HopEvent.Stopped;
+
+    public ActorState CopyFor(object newOwner) =>
+        new(place, newOwner) { Glimpse = Glimpse, Mailbox = [.. Mailbox], Stash = [.. Stash], Awaits = Awaits, Life = Life, Stages = Stages };
+}
+
+/// <summary>A message of the program's between two nodes.</summary>
+internal sealed record RemoteHop(Hop Hop, bool IsHeld);
+
+/// <summary>
+/// The program's actors and their waiting messages, after some steps of the record. It does not change once it is made. One of Akka's
+/// actors is in it if it has carried a message of the program's, or is above one of its actors.
+/// </summary>
+internal sealed class ActorsState
+{
+    /// <summary>For this many microseconds the stage shows that an actor has started, failed or stopped.</summary>
+    public const long EventMicros = 1_500_000;
+
+    private const int MaxRemote = 1_000, MaxTroubles = 3;
+
+    private readonly object _owner = new();
+    private readonly Dictionary<int, ActorState> _actors;
+    private readonly List<MessageStep> _stops;
+
+    private ActorsState(ActorsState? before)
+    {
+        _actors = before is null ? [] : new(before._actors);
+        _stops = [.. before?._stops ?? []];
+        Remote = [.. before?.Remote ?? []];
+        Troubles = [.. before?.Troubles ?? []];
+    }
+
+    public static ActorsState Empty { get; } = new(null);
+
+    public IReadOnlyDictionary<int, ActorState> Actors => _actors;
+
+    /// <summary>The oldest first.</summary>
+    public List<RemoteHop> Remote { get; }
+
+    /// <summary>The last steps at which a message has come to nothing, the oldest first.</summary>
+    public List<MessageStep> Troubles { get; }
+
+    /// <param name="steps">The next ones.</param>
+    /// <param name="now">The time after them.</param>
+    public ActorsState After(ReadOnlySpan<MessageStep> steps, long now)
+    {
+        if (steps.IsEmpty && _stops.Count == 0)
+        {
+            return this;
+        }
+
+        var next = new ActorsState(this);
+        foreach (var step in steps)
+        {
+            if (step.Hop?.Is(HopTraits.Own) != false)
+            {
+                next.Apply(step);
+            }
+        }
+
+        foreach (var stop in next._stops.Where(stop => now - stop.At > EventMicros))
+        {
+            next._actors.Remove(stop.Actor.Id);
+        }
+
+        next._stops.RemoveAll(stop => now - stop.At > EventMicros);
+        return next;
+    }
+
+    private static void Remove(List<Hop> hops, int id)
+    {
+        for (var place = 0; place < hops.Count; place++)
+        {
+            if (hops[place].Id == id)
+            {
+                hops.RemoveAt(place);
+                return;
+            }
+        }
+    }
+
+    private void Apply(MessageStep step)
+    {
+        var hop = step.Hop;
+        switch (step.What)
+        {
+            case HopEvent.Sent:
+                Send(hop!);
+                break;
+            case HopEvent.Arrived:
+                Land(hop!);
+                Enqueue(step.Actor, hop!);
+                break;
+            case HopEvent.Taken:
+                var taker = Add(step.Actor);
+                Remove(taker.Mailbox, hop!.Id);
+                Remove(taker.Stash, hop.Id);
+                break;
+            case HopEvent.Stashed or HopEvent.Buffered:
+                Add(step.Actor).Stash.Add(hop!);
+                break;
+            case HopEvent.Held or HopEvent.Released when Remote.FindIndex(remote => remote.Hop.Id == hop!.Id) is >= 0 and var place:
+                Remote[place] = Remote[place] with { IsHeld = step.What == HopEvent.Held };
+                break;
+            case HopEvent.Lost:
+                Land(hop!);
+                if (Change(step.Actor) is { } loser)
+                {
+                    Remove(loser.Mailbox, hop!.Id);
+                    Remove(loser.Stash, hop.Id);
+                }
+
+                break;
+            case HopEvent.Started or HopEvent.Restarted or HopEvent.Threw:
+                Add(step.Actor).Life = step;
+                break;
+            case HopEvent.Stopped when Change(step.Actor) is { } stopped:
+                stopped.Life = step;
+                stopped.Mailbox.Clear();
+                _stops.Add(step);
+                break;
+            case HopEvent.Flowed:
+                Add(step.Actor).Stages = step.Stages;
+                break;
+            case HopEvent.NodeEnded:
+                EndNode(step.Actor.Node);
+                break;
+            default:
+                break;
+        }
+
+        if (step.After is { } glimpse)
+        {
+            var actor = Add(step.Actor);
+            actor.Glimpse = glimpse;
+            actor.Awaits = step.What == HopEvent.Awaited ? step : null;
+        }
+
+        if (hop is not null && HopWords.IsTrouble(step))
+        {
+            Troubles.Add(step);
+            Troubles.RemoveRange(0, Math.Max(0, Troubles.Count - MaxTroubles));
+        }
+    }
+
+    private void Send(Hop hop)
+    {
+        var source = hop.Is(HopTraits.Timer) ? null : Add(hop.From);
+        if (hop.Is(HopTraits.HandedOn) && source?.Stash.Count > 0)
+        {
+            Remove(source.Stash, hop.Cause);
+        }
+
+        if (hop.Is(HopTraits.Remote))
+        {
+            Remote.RemoveRange(0, Remote.Count < MaxRemote ? 0 : 1);
+            Remote.Add(new RemoteHop(hop, IsHeld: false));
+        }
+        else if (hop.To.Kind == PlaceKind.Journal)
+        {
+            Add(hop.To);
+        }
+        else
+        {
+            Enqueue(hop.To, hop);
+        }
+    }
+
+    /// <summary>An answer goes to its <c>Ask</c>, past the mailbox of the actor that has asked.</summary>
+    private void Enqueue(ActorPlace place, Hop hop)
+    {
+        if (hop.Answers == 0 && place.Kind != PlaceKind.Code)
+        {
+            Change(place)?.Mailbox.Add(hop);
+        }
+    }
+
+    private void Land(Hop hop)
+    {
+        if (hop.Is(HopTraits.Remote) && Remote.FindIndex(remote => remote.Hop.Id == hop.Id) is >= 0 and var place)
+        {
+            Remote.RemoveAt(place);
+        }
+    }
+
+    private void EndNode(string node)
+    {
+        Remote.RemoveAll(remote => remote.Hop.To.Node == node);
+        foreach (var id in _actors.Values.Where(actor => actor.Place.Node == node).Select(actor => actor.Place.Id).ToList())
+        {
+            _actors.Remove(id);
+        }
+    }
+
+    /// <returns>Null if it is not here.</returns>
+    private ActorState? Change(ActorPlace place)
+    {
+        if (_actors.TryGetValue(place.Id, out var actor) && actor.Owner != _owner)
+        {
+            actor = _actors[place.Id] = actor.CopyFor(_owner);
+        }
+
+        return actor;
+    }
+
+    private ActorState Add(ActorPlace place)
+    {
+        if (Change(place) is { } known)
+        {
+            return known;
+        }
+
+        if (place.Parent is { } parent)
+        {
+            Add(parent);
+        }
+
+        return _actors[place.Id] = new ActorState(place, _owner);
+    }
+}

@@ -1,0 +1,101 @@
+using ActorLab.Agent;
+
+namespace ActorLab.Applications;
+
+/// <summary>Puts the steps of the record into words.</summary>
+internal static class HopWords
+{
+    /// <summary>Whether a message has come to nothing at this step, or an actor has failed.</summary>
+    public static bool IsTrouble(MessageStep step) =>
+        step.What is HopEvent.Lost or HopEvent.Unhandled or HopEvent.Threw or HopEvent.GaveUp or HopEvent.Late
+        || step is { What: HopEvent.Answered, Text: not null };
+
+    /// <summary>Whether "Next message" halts at this step: the program does something, or a message of its own leaves a node.</summary>
+    public static bool IsHalt(MessageStep step) => step.Hop?.Is(HopTraits.Own) != false && step.What switch
+    {
+        HopEvent.Sent => step.Actor.Kind == PlaceKind.Code || (step.Actor.Kind != PlaceKind.Own && step.Hop!.Is(HopTraits.Remote)),
+        HopEvent.Handled or HopEvent.Awaited or HopEvent.Stashed or HopEvent.Started or HopEvent.Restarted or HopEvent.Stopped =>
+            step.Actor.Kind == PlaceKind.Own,
+        HopEvent.Buffered or HopEvent.Answered => true,
+        _ => IsTrouble(step),
+    };
+
+    /// <summary>Such as <c>ann on n2</c>.</summary>
+    public static string NameOf(ActorPlace place) => place switch
+    {
+        { Kind: PlaceKind.Code } => $"{place.Node}'s code",
+        { Kind: PlaceKind.Journal, Name: "journal" } => $"{place.Node}'s journal",
+        { Path: "/deadLetters" } => "nobody",
+        { Kind: PlaceKind.Region } => $"the {place.Name} on {place.Node}",
+        _ => $"{place.Name} on {place.Node}",
+    };
+
+    public static string LabelOf(Hop hop) => $"“{hop.Message.Label}”";
+
+    public static string Span(long micros) => micros switch
+    {
+        < 100 => "0 ms",
+        < 1_000_000 => FormattableString.Invariant($"{micros / 1e3:0.#} ms"),
+        _ => FormattableString.Invariant($"{micros / 1e6:0.#} s"),
+    };
+
+    public static string SentenceOf(MessageStep step) =>
+        (step.Hop is { } hop ? ClauseOf(step, hop) : ClauseOfLife(step)) is var clause && clause.StartsWith("the ", StringComparison.Ordinal)
+            ? $"T{clause[1..]}."
+            : $"{clause}.";
+
+    public static RecordLine LineOf(MessageStep step) => new(step.At, SentenceOf(step), step.Hop?.Id ?? 0, IsTrouble(step));
+
+    private static string ClauseOf(MessageStep step, Hop hop)
+    {
+        var actor = NameOf(step.Actor);
+        var message = LabelOf(hop);
+        var origin = hop.Is(HopTraits.Timer) ? "its timer" : hop.From.Node == step.Actor.Node ? hop.From.Name : NameOf(hop.From);
+        var way = $"from {NameOf(hop.From)} to {NameOf(hop.To)}";
+        return step.What switch
+        {
+            HopEvent.Sent when hop.Is(HopTraits.Timer) => $"A timer fires, and sends {message} to {NameOf(hop.To)}",
+            HopEvent.Sent when hop.Is(HopTraits.HandedOn) => $"{actor} hands {message} on to {NameOf(hop.To)}",
+            HopEvent.Sent when hop.Is(HopTraits.Question) => $"{actor} asks {NameOf(hop.To)}: {message}",
+            HopEvent.Sent => $"{actor} sends {message} to {NameOf(hop.To)}",
+            HopEvent.Arrived => $"{message} from {origin} reaches {actor}",
+            HopEvent.Taken => $"{actor} takes {message} from its mailbox",
+            HopEvent.Handled when hop.Is(HopTraits.Write) => $"{actor} has done {message} for {hop.From.Name}",
+            HopEvent.Handled => $"{actor} handles {message} from {origin}",
+            HopEvent.Awaited => $"{actor} begins to handle {message} from {origin}, and awaits a task",
+            HopEvent.Stashed => $"{actor} stashes {message} {step.Text}".TrimEnd(),
+            HopEvent.Buffered => $"{actor} buffers {message}, because {WhyBuffered(step.Actor)}",
+            HopEvent.Unhandled when step.After?.Behaviour is { } behaviour =>
+                $"{actor} has no handler for {message} from {origin} in its behaviour {behaviour}",
+            HopEvent.Unhandled => $"{actor} has no handler for {message} from {origin}",
+            HopEvent.Answered when step.Text is { } flaw => $"{actor} gets the answer {message}, which is {flaw}",
+            HopEvent.Answered => $"{actor} gets the answer {message}",
+            HopEvent.Late => $"the answer {message} reaches {actor} too late: the Ask has given up",
+            HopEvent.GaveUp => $"{actor} gives up on {message} after {Span(step.At - hop.At)} without an answer",
+            HopEvent.Lost when hop.From == hop.To => $"{message} from {NameOf(hop.From)} is lost: {step.Text}",
+            HopEvent.Lost => $"{message} {way} is lost: {step.Text}",
+            HopEvent.Delayed => $"{message} {way} is delayed by its link",
+            HopEvent.Held => $"{message} {way} is held",
+            HopEvent.Released => $"{message} {way} is released",
+            _ => $"{actor} throws at {message}: {step.Text}",
+        };
+    }
+
+    public static string WhyBuffered(ActorPlace place) => place.Kind switch
+    {
+        PlaceKind.Region => "it does not know yet where its shard runs",
+        PlaceKind.Shard => "its entity is starting or stopping",
+        _ => "it has not found its singleton",
+    };
+
+    private static string ClauseOfLife(MessageStep step) => step.What switch
+    {
+        HopEvent.Started => $"{NameOf(step.Actor)} starts",
+        HopEvent.Restarted => $"{NameOf(step.Actor)} restarts: a new instance takes over its mailbox",
+        HopEvent.Stopped => $"{NameOf(step.Actor)} stops",
+        HopEvent.Threw => $"{NameOf(step.Actor)} throws: {step.Text}",
+        HopEvent.NodeEnded => $"{step.Actor.Node} ends, with all its actors",
+        HopEvent.Flowed => $"A stream flows on {step.Actor.Node}",
+        _ => step.Text ?? "",
+    };
+}

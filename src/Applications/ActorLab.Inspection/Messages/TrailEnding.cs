@@ -1,0 +1,113 @@
+using ActorLab.Agent;
+using ActorLab.Core;
+using static ActorLab.Applications.HopWords;
+
+namespace ActorLab.Applications;
+
+/// <summary>Says what became of a request: its answer, or where it has stopped and why. It says so if the record has no reason.</summary>
+/// <param name="trail">The request.</param>
+/// <param name="state">The actors at the end of the record.</param>
+/// <param name="lifeOf">Tells what a node is doing then.</param>
+/// <param name="now">That time.</param>
+internal sealed class TrailEnding(RequestTrail trail, ActorsState state, Func<string, NodeState> lifeOf, long now)
+{
+    private const int MaxReasons = 2;
+
+    /// <summary>A packet that no fault strikes takes far less.</summary>
+    private const long UsualTripMicros = 1_000_000;
+
+    public (string Text, Tone Tone) Tell()
+    {
+        var first = trail.First;
+        if (trail.Answer is { What: HopEvent.Answered } answer)
+        {
+            var flaw = answer.Text is null ? "" : $" That is {answer.Text}.";
+            var when = answer.At == first.At ? "at once" : $"after {Span(answer.At - first.At)}";
+            return ($"Answered {when}: {LabelOf(answer.Hop!)}.{flaw}", flaw == "" ? Tone.Good : Tone.Bad);
+        }
+
+        if (trail is { Answer: { } late, GaveUp: { } gaveUp })
+        {
+            return ($"Answered too late: the Ask gave up after {Span(gaveUp.At - first.At)}, and {LabelOf(late.Hop!)} came "
+                + $"{Span(late.At - gaveUp.At)} after that.{LongestWait()}", Tone.Bad);
+        }
+
+        var stuck = trail.Ends.Select(step => (Step: step, Sentence: WhereStuck(step))).Where(end => end.Sentence is not null).ToList();
+        var reasons = string.Join(' ', stuck.Take(MaxReasons).Reverse().Select(end => end.Sentence));
+        var more = trail.IsCutShort ? " It has caused more messages than are followed." : "";
+        var tone = trail.GaveUp is not null || stuck.Exists(end => IsTrouble(end.Step)) ? Tone.Bad : Tone.Warn;
+        if (!first.Is(HopTraits.Question))
+        {
+            var isOwn = first.Is(HopTraits.Own);
+            return stuck.Count > 0 ? (reasons + more, tone)
+                : (isOwn ? $"It was handled, and so was all that it has caused so far.{more}" : "This is one of Akka's own messages.", Tone.Good);
+        }
+
+        var lead = trail switch
+        {
+            { GaveUp: { } end } => $"No answer: the Ask gave up after {Span(end.At - first.At)}.",
+            { HasAskerEnded: true } => $"No answer before {first.From.Node}, which had asked, ended.",
+            _ => "No answer yet.",
+        };
+        return ($"{lead} {(stuck.Count > 0 ? reasons : WhoHasItLast())}{more}", tone);
+    }
+
+    /// <returns>Null if that message has been dealt with.</returns>
+    private string? WhereStuck(MessageStep last)
+    {
+        var hop = last.Hop!;
+        var message = LabelOf(hop);
+        return last.What switch
+        {
+            HopEvent.Sent when hop.Is(HopTraits.Write) => $"{hop.From.Name} waits for the journal to {hop.Message.Label}.",
+            HopEvent.Sent when hop.To.Kind == PlaceKind.Journal => null,
+            HopEvent.Sent or HopEvent.Released or HopEvent.Delayed when hop.Is(HopTraits.Remote) => WhyUnderWay(last, hop),
+            HopEvent.Sent => InMailbox(hop, hop.To),
+            HopEvent.Arrived => InMailbox(hop, last.Actor),
+            HopEvent.Taken when last.Actor.Kind == PlaceKind.Own => $"{NameOf(last.Actor)} has not returned from its handler of {message}.",
+            HopEvent.Awaited => $"{NameOf(last.Actor)} still awaits a task in its handler of {message}.",
+            HopEvent.Stashed when last.Text is { } until => $"{message} is in the stash of {NameOf(last.Actor)} {until}.",
+            HopEvent.Stashed => $"{NameOf(last.Actor)} has stashed {message}, and has not unstashed it.",
+            HopEvent.Buffered => $"{message} is buffered in {NameOf(last.Actor)}, because {WhyBuffered(last.Actor)}.",
+            HopEvent.Held => SentenceOf(last),
+            _ => IsTrouble(last) ? SentenceOf(last) : null,
+        };
+    }
+
+    private string WhyUnderWay(MessageStep last, Hop hop)
+    {
+        var left = $"{LabelOf(hop)} has left {hop.From.Node} for {hop.To.Node}";
+        var ahead = state.Remote.Find(remote => remote.IsHeld && remote.Hop.Id < hop.Id && MessageMoves.AreInOrder(remote.Hop, hop));
+        return lifeOf(hop.To.Node) switch
+        {
+            _ when ahead is not null => $"{left}, and waits behind {LabelOf(ahead.Hop)}, which is held.",
+            NodeState.Down => $"{left}, which is down.",
+            NodeState.Paused => $"{left}, which is paused.",
+            _ when lifeOf(hop.From.Node) == NodeState.Paused => $"{LabelOf(hop)} is on its way from {hop.From.Node}, which is paused.",
+            _ when last.What == HopEvent.Delayed => $"{left}, and the link delays it.",
+            _ when now - last.At < UsualTripMicros => $"{left}, and is on its way.",
+            _ => $"{left}, and has not arrived. The reason is not known.",
+        };
+    }
+
+    private string InMailbox(Hop hop, ActorPlace holder)
+    {
+        var why = state.Actors.GetValueOrDefault(holder.Id)?.Awaits?.Hop is { } earlier
+            ? $", which awaits a task in its handler of {LabelOf(earlier)}"
+            : lifeOf(holder.Node) == NodeState.Paused ? $", and {holder.Node} is paused" : "";
+        return $"{LabelOf(hop)} is in the mailbox of {NameOf(holder)}{why}.";
+    }
+
+    private string WhoHasItLast() => trail.Ends.FirstOrDefault(step => step.Actor.Kind != PlaceKind.Journal) is { } last
+        ? $"The last step was that {NameOf(last.Actor)} handled {LabelOf(last.Hop!)}. Nothing was lost, and no actor has sent an answer "
+            + "to the Ask. The record does not show why."
+        : "The reason is not known.";
+
+    /// <summary>Where most of the time went.</summary>
+    private string LongestWait()
+    {
+        var own = trail.Steps.Where(step => step.Hop!.Is(HopTraits.Own) && step.What != HopEvent.GaveUp).ToList();
+        var (before, after) = own.Zip(own.Skip(1)).MaxBy(pair => pair.Second.At - pair.First.At);
+        return before is null ? "" : $" The longest wait, {Span(after.At - before.At)}, ended with this: {SentenceOf(after)}";
+    }
+}

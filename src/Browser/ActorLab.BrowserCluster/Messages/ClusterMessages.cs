@@ -1,0 +1,120 @@
+using System.Reflection;
+using ActorLab.Agent;
+using ActorLab.Applications;
+using Akka.Actor;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>The part of the record that leads to one moment. Its steps and actors go when the page forgets it.</summary>
+internal sealed class MessageStretch(MessageStep[] steps, ActorsState after, AkkaLogLine[] printed)
+{
+    public MessageStep[] Steps { get; private set; } = steps;
+
+    /// <summary>Null once it is forgotten.</summary>
+    public ActorsState? After { get; private set; } = after;
+
+    /// <summary>What the program has printed or logged.</summary>
+    public AkkaLogLine[] Printed { get; private set; } = printed;
+
+    public void ForgetSteps()
+    {
+        Steps = [];
+        After = null;
+    }
+
+    public void ForgetPrinted() => Printed = [];
+}
+
+/// <summary>Records the messages of one <see cref="LiveCluster"/>.</summary>
+internal sealed class ClusterMessages : IRecordedHost
+{
+    private readonly LiveCluster _cluster;
+    private readonly Func<Assembly, bool>? _isOfProgram;
+
+    /// <param name="cluster">None of its nodes has started.</param>
+    /// <param name="isOfProgram">Null to record nothing, which only a measurement asks for.</param>
+    public ClusterMessages(LiveCluster cluster, Func<Assembly, bool>? isOfProgram)
+    {
+        _cluster = cluster;
+        _isOfProgram = isOfProgram;
+        Recorder = new MessageRecorder(this);
+        Faults = new MessageFaults(cluster, this);
+        Recorder.Intercept = Faults.Intercept;
+        Recorder.Written = step =>
+        {
+            Faults.Notice(step);
+            if (CountsHalts && HopWords.IsHalt(step))
+            {
+                Halts++;
+            }
+        };
+        MessageHooks.Recorder = isOfProgram is null ? null : Recorder;
+        MessageHooks.Faults = Faults;
+        CodeGuard.Handling = Recorder.Runs;
+    }
+
+    public MessageRecorder Recorder { get; }
+
+    public MessageFaults Faults { get; }
+
+    /// <summary>At the last moment.</summary>
+    public ActorsState State { get; private set; } = ActorsState.Empty;
+
+    public string? Node => (_cluster.Loop.Process as NodeProcess)?.Name;
+
+    public RecordedThread Thread => _cluster.Loop.Recorded;
+
+    private bool CountsHalts { get; set; }
+
+    private int Halts { get; set; }
+
+    public void Watch(NodeProcess process)
+    {
+        process.Links.Sending = (_, packet) => Recorder.Sends(packet);
+        process.Links.Received = (_, packet) => Recorder.Receives(packet);
+        process.Links.Struck = Recorder.Disturbs;
+        process.Journal.FaultOfWrite = Faults.OfWrite;
+    }
+
+    /// <summary>Runs the nodes until a deadline.</summary>
+    /// <param name="count">They halt earlier, at so many steps of <see cref="HopWords.IsHalt"/>; null for no such limit.</param>
+    /// <param name="deadline">The time of the next regular moment.</param>
+    /// <returns>Whether they have halted at that step.</returns>
+    public bool RunUntilHalt(int? count, TimeSpan deadline)
+    {
+        Halts = 0;
+        CountsHalts = count is not null;
+        _cluster.Loop.RunUntil(deadline, count is null ? null : () => Halts >= count);
+        return Halts >= count;
+    }
+
+    /// <summary>Hands over what was recorded since the last moment.</summary>
+    public MessageStretch Cut()
+    {
+        var steps = Recorder.Cut();
+        State = State.After(steps, Reported.Now);
+        return new MessageStretch(steps, State, _cluster.Log?.TakeNew() ?? []);
+    }
+
+    public string NodeOf(ActorSystem system) => ((system.Scheduler as LoopScheduler)?.Process as NodeProcess)?.Name ?? Node ?? "";
+
+    public string NodeOf(Akka.Actor.Address address) => _cluster.Network.NameOf(address);
+
+    public bool IsOfProgram(Assembly assembly) => _isOfProgram!(assembly);
+
+    public string? WhyUnreachable(string from, string to)
+    {
+        if (_cluster.Nodes.FirstOrDefault(node => node.Name == to) is not { } peer)
+        {
+            return $"no node has the address of {to}";
+        }
+
+        if (peer.Process.IsDead)
+        {
+            return $"{to} is down";
+        }
+
+        var isCut = _cluster.InForce.Cuts.Any(cut => (cut.From.Name == from && cut.To.Name == to) || (cut.From.Name == to && cut.To.Name == from));
+        return isCut ? $"the link between {from} and {to} is cut" : null;
+    }
+}
