@@ -21,14 +21,24 @@ public sealed class ReportStageSpecs
 
         await Shows(".trace [aria-current=true]", "it was never stored");
         await Shows(".source mark", "Persist(new Added");
-        await Shows(".node.running:has(.shard) [data-part=acting]", "persists Added");
+        await Shows("program-stage .of-own.open:has(.event.bad)", "it was never stored");
+        await Shows("program-stage", "persist Added");
         await Shows("akka-story li.leader", "as the leader");
 
         await Click("run-transport button", "Back");
         await Shows(".source mark", "Sender.Tell(new Done());");
 
-        await Click(".trace button", "is killed");
-        await Shows(".node.down", "not running");
+        await Click(".trace button", "gets Add");
+        await Shows("program-stage .of-own.open", "Basket total-");
+        await Shows("program-stage", "Add total-");
+        Assert.Equal(0, await player.Locator("program-stage .mailbox").CountAsync());
+
+        await Click(".trace button", " is killed");
+        await Shows("program-stage .node:not(:has(.of-own))", "not running");
+
+        await Click(".cluster button", "Show the cluster");
+        await Shows("akka-stage .node.down", "not running");
+        await Shows("akka-stage .node.running .shard", "#");
 
         await player.GetByLabel("Speed").SelectOptionAsync("fastest");
         await Click("run-transport button", "Play");

@@ -19,6 +19,7 @@ internal sealed class RemoteMessages(ActLog log, Func<Address, string> nameOf)
     public void Leaves(Act sending, object message, IActorRef? sender, IActorRef to, bool mayBeMissed)
     {
         var (node, peer) = (World.Current.Process.Name, nameOf(to.Path.Address));
+        sending.LeftFor = peer;
         if (mayBeMissed)
         {
             sending.Fate = () => $"it left {node} for {peer}, and never arrived";

@@ -139,7 +139,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         ];
         record = record with { Simulation = record.Simulation! with { Story = [.. lines.OfType<string>()] } };
         var picture = story.PictureOf($"{record.Name}, seed {record.Seed}", _rows);
-        var stage = _stage?.Frames() is [_, ..] frames ? StageReport.Of(frames, _rows, result.Sentence) : ReportPart.Empty;
+        var stage = _stage?.Frames() is [_, ..] frames ? StageReport.Of(frames, story, _rows, result.Sentence) : ReportPart.Empty;
         return TestFolder.Keep(record, storm.Plan, new TestPage(record, result, recording.Logs, picture.Events.IsEmpty ? null : picture)
         {
             Opening = ReportPart.Join(stage, StoryReport.Of(_rows, noReturn)),

@@ -43,7 +43,9 @@ internal sealed class ActWords(ActSelection acts)
             if (act.Detail is ActDetail.Stored stored && followsCause)
             {
                 var together = $"{rows[^1].Row.Text}; {act.Cause!.Target} stores it as event {stored.EventNumber}";
-                rows[^1] = (rows[^1].Row with { Text = together }, "", rows[^1].Repeats);
+                var write = Including(rows[^1].Row, act);
+                var action = write.Action! with { Remark = $"stored as event {stored.EventNumber}" };
+                rows[^1] = (write with { Text = together, Action = action }, "", rows[^1].Repeats);
                 turn = act;
                 continue;
             }
@@ -64,15 +66,15 @@ internal sealed class ActWords(ActSelection acts)
             var isOfOtherCall = act.Call is not null && place > 0 && told[place - 1].Operation != act.Operation;
             if (!isOfOtherCall && rows is [.., var last] && last.Shape == shape && acts.TimeOf(act) - last.Row.At < SoonMicros)
             {
-                rows[^1] = last with { Repeats = last.Repeats + 1 + acts.Repeats.GetValueOrDefault(act) };
+                rows[^1] = last with { Row = Including(last.Row, act), Repeats = last.Repeats + 1 + acts.Repeats.GetValueOrDefault(act) };
                 continue;
             }
 
             var text = $"{subject}{PredicateOf(act)}{source}{(remark is null ? "" : $"; {remark}")}";
             var isMishap = mishap is not null || ActSelection.IsEndForGood(act) || (act.Call is { } call && CallWords.HasGoneWrong(call))
                 || act.Kind == ActKind.Throw || act.Detail is ActDetail.Threw or ActDetail.WriteFailed or ActDetail.WriteRejected;
-            var row = new StoryRow(acts.TimeOf(act), text) { Sources = sources, IsMishap = isMishap, Action = ActionOf(act) };
-            rows.Add((row, shape, acts.Repeats.GetValueOrDefault(act)));
+            var row = new StoryRow(acts.TimeOf(act), text) { Sources = sources, IsMishap = isMishap };
+            rows.Add((row with { Action = ActionOf(act, remark) }, shape, acts.Repeats.GetValueOrDefault(act)));
         }
 
         return rows.ConvertAll(one => one.Repeats == 0 ? one.Row : one.Row with { Text = $"{one.Row.Text}; {one.Repeats} more like it" });
@@ -87,11 +89,10 @@ internal sealed class ActWords(ActSelection acts)
         return $"recovers {snapshot}{events} from {recovery.Journal}{missing}";
     }
 
-    private StageAction ActionOf(Act act) => new(act.Node, SubjectOf(act), PredicateOf(act))
-    {
-        IsEnd = act.Detail is ActDetail.Stopped,
-        Sending = act is { Kind: ActKind.Receive, Cause: { } sending } ? new(sending.Node, SubjectOf(sending), TypeOf(act.Text)) : null,
-    };
+    private static StoryRow Including(StoryRow row, Act act) => row with { Action = row.Action! with { Acts = [.. row.Action.Acts, act] } };
+
+    private StageAction ActionOf(Act act, string? remark) =>
+        new(act.Node, PredicateOf(act), [act], act.Detail is ActDetail.WriteFailed or ActDetail.WriteRejected ? TextOf(act) : remark);
 
     /// <summary>Names the operation of a method's act if another has come between, because both may run the same lines.</summary>
     private string PurposeOf(Act act) => act is { Actor: "", Operation: { } own } && CodeSelection.IsOfCode(act)

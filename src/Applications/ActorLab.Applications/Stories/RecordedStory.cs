@@ -47,6 +47,9 @@ internal sealed class RecordedStory
     /// <summary>Whether any node has downed another.</summary>
     public bool HasDowning { get; init; }
 
+    /// <summary>Whether the cluster has failed as a whole, or has run two instances of an actor, or none.</summary>
+    public bool IsOfCluster => _isOfInstances || _result.Failure?.Name == AppJudges.WholeCluster;
+
     /// <summary>Null unless the run was traced.</summary>
     public ActSelection? Acts { get; private set; }
 
@@ -69,7 +72,7 @@ internal sealed class RecordedStory
             rows[marked] = rows[marked] with { IsMarked = true };
         }
 
-        if (Views is not null && (_isOfInstances || _result.Failure?.Name == AppJudges.WholeCluster))
+        if (Views is not null && IsOfCluster)
         {
             rows.Add(new(_result.Ended, Views));
         }
@@ -119,7 +122,7 @@ internal sealed class RecordedStory
     private static StoryRow Masked(StoryRow row)
     {
         var text = Secrets.Hide(row.Text);
-        var action = text == row.Text || row.Action is null ? row.Action : row.Action with { Text = text.Trim(), Sending = null };
+        var action = text == row.Text || row.Action is null ? row.Action : row.Action with { Text = text.Trim(), Remark = null };
         return row with { Text = text, Action = action };
     }
 
@@ -127,8 +130,9 @@ internal sealed class RecordedStory
 
     private static StoryRow RowOf(HistoryOperation operation)
     {
-        var action = new StageAction(operation.Client.Node.Name, "a client", $"asks {Culprits.CallOf(operation)}");
-        return new(operation.InvokedAt, $"a client of {action.Node} {action.Text}: {Culprits.EndOf(operation)}") { Action = action };
+        var (node, asks) = (operation.Client.Node.Name, $"asks {Culprits.CallOf(operation)}");
+        var text = $"a client of {node} {asks}: {Culprits.EndOf(operation)}";
+        return new(operation.InvokedAt, text) { Action = new StageAction(node, $"a client {asks}", []) };
     }
 
     private IEnumerable<StoryRow> SetUpRows() => Acts is null || _result.Failure is not { } failure

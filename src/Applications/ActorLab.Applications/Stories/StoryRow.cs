@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
@@ -16,7 +17,8 @@ internal sealed record StoryRow(long At, string Text)
     /// <summary>Whether it is the moment of no return.</summary>
     public bool IsMarked { get; init; }
 
-    /// <summary>Null for a line about the cluster, a server or the set-up.</summary>
+    /// <summary>Null for a line about the cluster, a server or the set-up. It stays in the process of its run.</summary>
+    [JsonIgnore]
     public StageAction? Action { get; init; }
 
     public string Time => $"{At / 1e6:0.00} s";
@@ -27,10 +29,9 @@ internal sealed record StoryRow(long At, string Text)
     public string ToLine() => $"{Time,9}  {Text}{(IsMarked ? "  <- no return" : "")}";
 }
 
-/// <summary>What the stage shows of a line of the trace, on the card of its node.</summary>
+/// <summary>What an actor, a method or a client does in a line of the trace.</summary>
 /// <param name="Node">Where it happened.</param>
-/// <param name="Actor">An actor, a method, or a client.</param>
-/// <param name="Text">What that did.</param>
-/// <param name="Sending">Of a message that arrives: its sender and its type.</param>
-/// <param name="IsEnd">Whether the actor stops here.</param>
-internal sealed record StageAction(string Node, string Actor, string Text, StageAction? Sending = null, bool IsEnd = false);
+/// <param name="Text">A clause, for a line that has no message to draw.</param>
+/// <param name="Acts">The line's own act, and then those that are folded into it. A client's call has none.</param>
+/// <param name="Remark">What became of the line's message or event; null if there is nothing to add.</param>
+internal sealed record StageAction(string Node, string Text, IReadOnlyList<Act> Acts, string? Remark = null);

@@ -105,6 +105,9 @@ internal sealed class Act(ActKind kind, string text)
     /// <summary>Of a sending or an event: where it got stuck, as a clause. Null once it has been handled or confirmed.</summary>
     public Func<string>? Fate { get; set; }
 
+    /// <summary>Of a sending: the node for which it has last left a process. Null if it has stayed in its own.</summary>
+    public string? LeftFor { get; set; }
+
     /// <summary>Of an answer's receipt: the sending of the question.</summary>
     public Act? Question { get; init; }
 }

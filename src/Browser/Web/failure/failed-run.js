@@ -4,14 +4,13 @@ import { Recording } from "../run/recording.js";
 
 /**
  * @typedef {import("../run/frames.js").Frame} Frame
- * @typedef {{node: string, actor: string, text: string, sending?: Action, isEnd: boolean}} Action What an actor, a method or a client did.
- * @typedef {{at: number, text: string, isMishap: boolean, isMarked: boolean, action?: Action, sources: {file: number, line: number}[]}} Row
+ * @typedef {{actors: import("../run/frames.js").ShownActor[], hops: import("../run/frames.js").ShownHop[], acting?: number}} Scene
+ * @typedef {{at: number, text: string, isMishap: boolean, isMarked: boolean, scene?: Scene, sources: {file: number, line: number}[]}} Row
  * @typedef {{frame: Frame, row: number, isOfRow: boolean}} Moment With the last line so far, or -1.
  */
 
 const MICROS_AT_ROW = 1_600_000;
 const MICROS_BETWEEN = 150_000;
-const MAX_ACTORS_ON_NODE = 3;
 
 /** @type {(frames: Frame[], rows: Row[]) => Moment[]} Lines from the start of the nodes get the first frame. */
 function momentsOf(frames, rows) {
@@ -27,33 +26,17 @@ function momentsOf(frames, rows) {
   return moments;
 }
 
-/** @type {(earlier: Action[], frame: Frame, action?: Action) => Action[]} Each actor's last action, for as long as it lives. */
-function actionsAfter(earlier, { nodes }, action) {
-  const kept = earlier.filter(({ node, isEnd }) => !isEnd && nodes.some(({ name, life }) => name === node && life !== "down"));
-  if (!action) return kept;
-  const neighbours = kept.filter(({ node }) => node === action.node);
-  const replaced = neighbours.find(({ actor }) => actor === action.actor);
-  if (replaced) return kept.map(other => other === replaced ? action : other);
-  return [...kept.filter(other => other !== neighbours.at(-MAX_ACTORS_ON_NODE)), action];
-}
-
 /** @type {(moments: Moment[], rows: Row[]) => Frame[]} Their time is the reader's, while the cluster's part keeps that of the run. */
 function framesOf(moments, rows) {
   const events = moments.flatMap(({ row, isOfRow }, at) =>
-    isOfRow && !rows[row].action ? [{ at, kind: "fault", text: shorten(rows[row].text.trim(), 30) }] : []);
+    isOfRow && !rows[row].scene?.acting ? [{ at, kind: "fault", text: shorten(rows[row].text.trim(), 30) }] : []);
   const length = moments.length - 1;
-  /** @type {Action[]} */
-  let actions = [];
   let nextDue = 0;
-  return moments.map(({ frame, row, isOfRow }, at) => {
+  return moments.map(({ frame, isOfRow }, at) => {
     const now = nextDue;
-    const current = isOfRow ? rows[row].action : undefined;
     nextDue += isOfRow ? MICROS_AT_ROW : MICROS_BETWEEN;
-    actions = actionsAfter(actions, frame, current);
-    const values = actions.map(action =>
-      ({ node: action.node, part: action === current ? "acting" : "acted", name: "", text: action.actor, detail: shorten(action.text, 70) }));
     const play = { at, length, name: timeOf(frame.now), nextDue, ending: at === length ? "The end" : undefined, saved: { setup: {} } };
-    return /** @type {Frame} */ ({ ...frame, now, events, play, akka: { ...frame.akka, values } });
+    return /** @type {Frame} */ ({ ...frame, now, events, play });
   });
 }
 
