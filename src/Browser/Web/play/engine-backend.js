@@ -178,7 +178,7 @@ export class EngineBackend extends Backend {
       yield { exit: 0 };
       return;
     }
-    await this.#move({ do: "command", line, time: this.playback.now });
+    await this.playback.standStillFor(this.#move({ do: "command", line, time: this.playback.now }));
     let reply = this.frame?.reply;
     while (reply) {
       yield* reply.outputs;

@@ -70,6 +70,14 @@ export class Playback {
     this.#schedule();
   }
 
+  /** @param {Promise<unknown>} answer The stage stands still until it comes, which leaves the processor to an engine that is starting. */
+  async standStillFor(answer) {
+    clearTimeout(this.#timer);
+    this.#clock = { now: Math.max(this.#clock.now, this.now) };
+    this.#backend.ticks.tell(this.#clock);
+    await answer.finally(() => this.#schedule());
+  }
+
   /** @param {import("./backend.js").Frame} frame Publishes it, and goes on from there. */
   show(frame) {
     this.#clock = { now: frame.now };
