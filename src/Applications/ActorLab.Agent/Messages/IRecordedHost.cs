@@ -11,6 +11,9 @@ internal interface IRecordedHost
 
     RecordedThread Thread { get; }
 
+    /// <summary>In microseconds since 1970.</summary>
+    long Now => Reported.Now;
+
     string NodeOf(ActorSystem system);
 
     string NodeOf(Address address);

@@ -11,6 +11,7 @@ internal sealed class MessageClass
 
     public MessageClass(Type type, IRecordedHost host)
     {
+        Type = type;
         IsOfProgram = host.IsOfProgram(type.Assembly);
         IsOfDotNet = !IsOfProgram && type.Namespace?.StartsWith("System", StringComparison.Ordinal) == true;
         if (IsOfProgram || !Exceptions.IsOfAkka(type))
@@ -19,6 +20,7 @@ internal sealed class MessageClass
         }
 
         IsOfAkka = true;
+        Promised = type.IsGenericType && type.GetGenericTypeDefinition() == typeof(FutureActorRef<>) ? type.GenericTypeArguments[0] : null;
         IsRemoteSend = type.FullName == AkkaInternals.RemoteMessage.TypeName;
         IsOfPersistence = type.Namespace == "Akka.Persistence";
         IsOfReplicator = type.Namespace == "Akka.DistributedData";
@@ -31,6 +33,11 @@ internal sealed class MessageClass
             Content = owner.GetField("<Message>k__BackingField", Declared);
         }
     }
+
+    public Type Type { get; }
+
+    /// <summary>Of the reference that waits for the answer to an <c>Ask</c>: the type that it expects.</summary>
+    public Type? Promised { get; }
 
     public bool IsOfProgram { get; }
 

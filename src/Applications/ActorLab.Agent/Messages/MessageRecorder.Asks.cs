@@ -21,10 +21,9 @@ internal sealed partial class MessageRecorder
         }
     }
 
-    private static bool IsPromise(IActorRef? actor) =>
-        actor is MinimalActorRef && actor.GetType() is { IsGenericType: true } type && type.GetGenericTypeDefinition() == typeof(FutureActorRef<>);
+    private bool IsPromise(IActorRef? actor) => actor is MinimalActorRef && ClassOf(actor).Promised is not null;
 
-    private static string KeyOf(string node, ActorPath path) => $"{node} {path.Address.System} {path.Name}";
+    private static string KeyOf(string node, ActorPath path) => $"{node}{path.Address.System}/{path.Name}";
 
     private string NodeOf(IActorRefProvider provider) => host.NodeOf(provider.RootGuardian is ActorRefWithCell root
         ? root.Underlying.System
@@ -59,7 +58,7 @@ internal sealed partial class MessageRecorder
         _questions.Remove(question.Promise.Key);
         host.Thread.Cause = hop.Id;
         host.Thread.LastAnswer = content;
-        var wanted = question.Promise.Reference.GetType().GenericTypeArguments[0];
+        var wanted = ClassOf(question.Promise.Reference).Promised!;
         var flaw = content switch
         {
             Status.Failure { Cause: { } cause } when !typeof(Status).IsAssignableFrom(wanted) => $"a failure: {GlimpseReader.Describe(cause)}",

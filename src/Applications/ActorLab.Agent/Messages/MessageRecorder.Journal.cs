@@ -53,7 +53,7 @@ internal sealed partial class MessageRecorder
 
     private Hop Send(int cause, ActorPlace from, ActorPlace to, Glimpse message, HopTraits traits, string? persistenceId = null)
     {
-        var hop = new Hop(++_lastHop, cause, Reported.Now, from, to, message, traits) { PersistenceId = persistenceId };
+        var hop = new Hop(++_lastHop, cause, host.Now, from, to, message, traits) { PersistenceId = persistenceId };
         Write(new MessageStep(hop.At, HopEvent.Sent, from, hop));
         return hop;
     }

@@ -146,7 +146,7 @@ internal sealed partial class MessageRecorder
             return true;
         }
 
-        Write(new MessageStep(Reported.Now, HopEvent.Arrived, receiver?.Place ?? hop.To, hop));
+        Write(new MessageStep(host.Now, HopEvent.Arrived, receiver?.Place ?? hop.To, hop));
         Reach(hop, to, receiver, message, content);
         return false;
     }

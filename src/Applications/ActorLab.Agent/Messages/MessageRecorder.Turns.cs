@@ -28,7 +28,7 @@ internal sealed partial class MessageRecorder
         thread.Cause = actor.Kind == PlaceKind.Stream ? 0 : actor.InHand?.Hop.Id ?? 0;
         if (actor.InHand?.Hop is { } hop && hop.Is(HopTraits.Own))
         {
-            Write(new MessageStep(Reported.Now, HopEvent.Taken, actor.Place, hop));
+            Write(new MessageStep(host.Now, HopEvent.Taken, actor.Place, hop));
         }
     }
 
@@ -129,7 +129,7 @@ internal sealed partial class MessageRecorder
         {
             var teller = Running(thread);
             var source = teller?.Place ?? _actors.CodeOn(node);
-            var hop = new Hop(++_lastHop, CauseIn(teller), Reported.Now, source, source, _glimpses.Of(published), HopTraits.Own);
+            var hop = new Hop(++_lastHop, CauseIn(teller), host.Now, source, source, _glimpses.Of(published), HopTraits.Own);
             Write(HopEvent.Sent, source, hop);
             WriteArrival(HopEvent.Lost, source, hop, "it was published on the event stream while nobody was subscribed");
         }
@@ -253,7 +253,7 @@ internal sealed partial class MessageRecorder
         instance ??= InstanceOf(actor);
         var behaviour = instance is FSMBase ? BehaviourNames.StateOf(instance, _glimpses) : actor.Behaviours.LastOrDefault();
         var after = instance is null ? null : new ActorGlimpse(_glimpses.Of(instance), behaviour, actor.Handler.File, actor.Handler.Line);
-        Write(new MessageStep(Reported.Now, what, actor.Place, hop) { Text = text, After = after });
+        Write(new MessageStep(host.Now, what, actor.Place, hop) { Text = text, After = after });
     }
 
     private void EndTurnOfAkka(WatchedActor actor, PostedMessage posted)
@@ -308,7 +308,7 @@ internal sealed partial class MessageRecorder
             if (!stages.SequenceEqual(stream.Stages))
             {
                 stream.Stages = stages;
-                Write(new MessageStep(Reported.Now, HopEvent.Flowed, stream.Place, null) { Stages = stages });
+                Write(new MessageStep(host.Now, HopEvent.Flowed, stream.Place, null) { Stages = stages });
             }
         }
     }

@@ -22,6 +22,9 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     private readonly List<MessageStep> _afterTurn = [];
     private int _lastHop;
 
+    /// <summary>A message passes several actors in a row, and a lookup is dear in a browser.</summary>
+    private MessageClass? _lastClass;
+
     /// <summary>Told each step when it is written.</summary>
     public Action<MessageStep>? Written { get; set; }
 
@@ -36,7 +39,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     }
 
     public void Write(HopEvent what, ActorPlace actor, Hop? hop, string? text = null) =>
-        Write(new MessageStep(Reported.Now, what, actor, hop) { Text = text });
+        Write(new MessageStep(host.Now, what, actor, hop) { Text = text });
 
     public ActorPlace CodeOn(string node) => _actors.CodeOn(node);
 
@@ -131,7 +134,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     /// <summary>An answer or a dead letter arrives within the <c>Tell</c>. It reads better after the turn that has sent it.</summary>
     private void WriteArrival(HopEvent what, ActorPlace actor, Hop hop, string? text = null)
     {
-        var step = new MessageStep(Reported.Now, what, actor, hop) { Text = text };
+        var step = new MessageStep(host.Now, what, actor, hop) { Text = text };
         if (Running(host.Thread) is { Kind: PlaceKind.Own, InHand: not null })
         {
             _afterTurn.Add(step);
@@ -155,7 +158,12 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     private MessageClass ClassOf(object message)
     {
         var type = message.GetType();
-        return _classes.TryGetValue(type, out var known) ? known : _classes[type] = new MessageClass(type, host);
+        if ((object?)_lastClass?.Type != type && !_classes.TryGetValue(type, out _lastClass))
+        {
+            _lastClass = _classes[type] = new MessageClass(type, host);
+        }
+
+        return _lastClass!;
     }
 
     private object ContentOf(object message)
@@ -205,7 +213,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
         var target = receiver?.Place ?? question?.Hop.From ?? PlaceOf(to, message, isRemote);
         var source = teller?.Place ?? (isTimer ? target : _actors.CodeOn(asker?.Node ?? host.Node ?? target.Node));
         var glimpse = earlier is not null && earlier.Content == content ? earlier.Hop.Message : _glimpses.Of(content);
-        var hop = new Hop(++_lastHop, earlier?.Hop.Id ?? CauseIn(teller), Reported.Now, source, target, glimpse, traits)
+        var hop = new Hop(++_lastHop, earlier?.Hop.Id ?? CauseIn(teller), host.Now, source, target, glimpse, traits)
         {
             Answers = question?.Hop.Id ?? 0,
         };
@@ -296,7 +304,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
         }
     }
 
-    private static string WhyDeadLetter(Hop hop, IActorRef to) => to switch
+    private string WhyDeadLetter(Hop hop, IActorRef to) => to switch
     {
         _ when IsPromise(to) || hop.To.Kind == PlaceKind.Code || hop.To.Path.StartsWith("/temp/", StringComparison.Ordinal) =>
             "no Ask was waiting for it any more, so it became a dead letter",

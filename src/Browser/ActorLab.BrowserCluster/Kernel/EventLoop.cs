@@ -59,6 +59,8 @@ internal sealed class EventLoop
 
     public TimeSpan Now => new(_now);
 
+    public long Micros => _now / TimeSpan.TicksPerMicrosecond;
+
     /// <summary>Of the time of every step, and of every packet's bytes.</summary>
     public ulong TraceHash { get; private set; }
 

@@ -29,6 +29,7 @@ internal sealed class MessageStretch(MessageStep[] steps, ActorsState after, Akk
 internal sealed class ClusterMessages : IRecordedHost
 {
     private readonly LiveCluster _cluster;
+    private readonly EventLoop _loop;
     private readonly Func<Assembly, bool>? _isOfProgram;
 
     /// <param name="cluster">None of its nodes has started.</param>
@@ -36,6 +37,8 @@ internal sealed class ClusterMessages : IRecordedHost
     public ClusterMessages(LiveCluster cluster, Func<Assembly, bool>? isOfProgram)
     {
         _cluster = cluster;
+        _loop = cluster.Loop;
+        Thread = _loop.Recorded;
         _isOfProgram = isOfProgram;
         Recorder = new MessageRecorder(this);
         Faults = new MessageFaults(cluster, this);
@@ -60,9 +63,11 @@ internal sealed class ClusterMessages : IRecordedHost
     /// <summary>At the last moment.</summary>
     public ActorsState State { get; private set; } = ActorsState.Empty;
 
-    public string? Node => (_cluster.Loop.Process as NodeProcess)?.Name;
+    public string? Node => (_loop.Process as NodeProcess)?.Name;
 
-    public RecordedThread Thread => _cluster.Loop.Recorded;
+    public RecordedThread Thread { get; }
+
+    public long Now => _loop.Micros;
 
     private bool CountsHalts { get; set; }
 
@@ -84,7 +89,7 @@ internal sealed class ClusterMessages : IRecordedHost
     {
         Halts = 0;
         CountsHalts = count is not null;
-        _cluster.Loop.RunUntil(deadline, count is null ? null : () => Halts >= count);
+        _loop.RunUntil(deadline, count is null ? null : () => Halts >= count);
         return Halts >= count;
     }
 
@@ -92,7 +97,7 @@ internal sealed class ClusterMessages : IRecordedHost
     public MessageStretch Cut()
     {
         var steps = Recorder.Cut();
-        State = State.After(steps, Reported.Now);
+        State = State.After(steps, Now);
         return new MessageStretch(steps, State, _cluster.Log?.TakeNew() ?? []);
     }
 
