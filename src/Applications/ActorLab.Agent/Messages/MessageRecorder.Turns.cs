@@ -20,13 +20,14 @@ internal sealed partial class MessageRecorder
             return;
         }
 
-        actor.InHand = actor.Waiting.Count == 0 ? null : actor.Take(message) ?? TakeCopy(actor, message);
+        var posted = actor.Waiting.Count == 0 ? null : actor.Take(message) ?? TakeCopy(actor, message);
+        actor.InHand = posted;
         actor.IsHandling = true;
         actor.HasHandedOn = false;
         actor.Outcome = null;
         actor.Handler = default;
-        thread.Cause = actor.Kind == PlaceKind.Stream ? 0 : actor.InHand?.Hop.Id ?? 0;
-        if (actor.InHand?.Hop is { } hop && hop.Is(HopTraits.Own))
+        thread.Cause = actor.Kind == PlaceKind.Stream ? 0 : posted?.Hop.Id ?? 0;
+        if (posted?.Hop is { } hop && hop.Is(HopTraits.Own))
         {
             Write(new MessageStep(host.Now, HopEvent.Taken, actor.Place, hop));
         }

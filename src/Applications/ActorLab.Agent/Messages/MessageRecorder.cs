@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Akka.Actor;
 using Akka.Actor.Internal;
 using Akka.Routing;
@@ -22,8 +23,8 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     private readonly List<MessageStep> _afterTurn = [];
     private int _lastHop;
 
-    /// <summary>A message passes several actors in a row, and a lookup is dear in a browser.</summary>
-    private MessageClass? _lastClass;
+    /// <summary>By their hash codes. A browser interprets this code, and a dictionary takes it several times as long.</summary>
+    private readonly MessageClass?[] _recentClasses = new MessageClass?[1024];
 
     /// <summary>Told each step when it is written.</summary>
     public Action<MessageStep>? Written { get; set; }
@@ -78,7 +79,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
             return false;
         }
 
-        if (Record(teller, to, receiver, message, content, sender) is not { } hop)
+        if (Record(teller, to, receiver, message, kind, content, sender) is not { } hop)
         {
             return false;
         }
@@ -158,12 +159,13 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     private MessageClass ClassOf(object message)
     {
         var type = message.GetType();
-        if ((object?)_lastClass?.Type != type && !_classes.TryGetValue(type, out _lastClass))
+        var slot = RuntimeHelpers.GetHashCode(type) & (_recentClasses.Length - 1);
+        if (_recentClasses[slot] is { } recent && (object)recent.Type == type)
         {
-            _lastClass = _classes[type] = new MessageClass(type, host);
+            return recent;
         }
 
-        return _lastClass!;
+        return _recentClasses[slot] = _classes.TryGetValue(type, out var known) ? known : _classes[type] = new MessageClass(type, host);
     }
 
     private object ContentOf(object message)
@@ -192,10 +194,11 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     }
 
     /// <returns>Null for the ticks that Akka's own actors send themselves.</returns>
-    private Hop? Record(WatchedActor? teller, IActorRef to, WatchedActor? receiver, object message, object content, IActorRef? sender)
+    private Hop? Record(
+        WatchedActor? teller, IActorRef to, WatchedActor? receiver, object message, MessageClass outer, object content, IActorRef? sender)
     {
-        var kind = ClassOf(content);
-        var isTimer = teller is null && ClassOf(message).IsTimer;
+        var kind = content == message ? outer : ClassOf(content);
+        var isTimer = teller is null && outer.IsTimer;
         if (isTimer && !kind.IsOfProgram && receiver?.Kind != PlaceKind.Own)
         {
             return null;

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Akka.Actor;
 using Akka.Routing;
 
@@ -9,7 +10,10 @@ internal sealed class WatchedActors(IRecordedHost host)
     /// <summary>Messages to an actor that has stopped still find its place, if fewer than this many have stopped since.</summary>
     private const int MaxStopped = 500;
     private const int MaxUnknownPaths = 2_000;
+    private const int RecentSlots = 2_048;
 
+    /// <summary>By their hash codes. A browser interprets this code, and a dictionary takes it several times as long.</summary>
+    private readonly WatchedActor?[] _recent = new WatchedActor?[RecentSlots];
     private readonly Dictionary<object, WatchedActor> _byReference = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<long, ActorPlace> _byUid = [];
     private readonly Dictionary<string, ActorPlace> _byPath = [];
@@ -20,7 +24,16 @@ internal sealed class WatchedActors(IRecordedHost host)
 
     public List<WatchedActor> Streams { get; } = [];
 
-    public WatchedActor Of(ActorRefWithCell actor) => _byReference.TryGetValue(actor, out var known) ? known : Add(actor);
+    public WatchedActor Of(ActorRefWithCell actor)
+    {
+        var slot = RuntimeHelpers.GetHashCode(actor) & (RecentSlots - 1);
+        if (_recent[slot] is { } recent && (object)recent.Self == actor)
+        {
+            return recent;
+        }
+
+        return _recent[slot] = _byReference.TryGetValue(actor, out var known) ? known : Add(actor);
+    }
 
     public ActorPlace CodeOn(string node) =>
         _code.TryGetValue(node, out var place) ? place : _code[node] = new(++_lastId, node, "", "code", PlaceKind.Code, "", null);
@@ -153,6 +166,7 @@ internal sealed class WatchedActors(IRecordedHost host)
     private void Forget(WatchedActor actor)
     {
         var key = actor.Place.Node + actor.Place.Path;
+        _recent[RuntimeHelpers.GetHashCode(actor.Self) & (RecentSlots - 1)] = null;
         _byReference.Remove(actor.Self);
         _byUid.Remove(actor.Self.Path.Uid);
         if (ReferenceEquals(_byPath.GetValueOrDefault(key), actor.Place))
