@@ -14,7 +14,7 @@ public sealed class HookedMethodTests
         var hooked = ProgramHooks.Owners.SelectMany(owner => owner.GetMethods())
             .SelectMany(method => method.GetCustomAttributes<HookAttribute>()).Select(hook => hook.Target)
             .Where(target => target.Type.StartsWith("Akka.", StringComparison.Ordinal))
-            .Select(target => $"{target.Type.Split('.')[^1]}.{target.Name.Split('(')[0]}");
+            .Select(target => $"{target.Type.Split('.')[^1].Split('`')[0]}.{target.Name.Split('(')[0]}");
 
         var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "internals", "akka-in-the-browser.md"));
         var section = page.Split("\n## ").Single(part => part.StartsWith("Which methods of Akka", StringComparison.Ordinal));

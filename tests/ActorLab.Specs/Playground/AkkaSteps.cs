@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text.Json.Nodes;
 using ActorLab.Specs.Live;
+using ActorLab.Specs.Pages;
 using Microsoft.Playwright;
 
 namespace ActorLab.Specs.Playground;
@@ -10,6 +11,44 @@ internal static class AkkaSteps
 {
     private const string Backend = """document.querySelector("akka-player").backend""";
 
+    public const string Expected = "expected.txt";
+
+    public static readonly string ProgramsFolder = Path.Combine(PageSpecs.Root, "tests", "ActorLab.Specs", "Playground", "Programs");
+
+    /// <summary>Opens a folder of <see cref="ProgramsFolder"/>. Its files end in <c>.txt</c>, so that the specs' own build leaves them alone.</summary>
+    public static async Task Drop(this IPage page, string name)
+    {
+        var folder = Path.Combine(ProgramsFolder, name);
+        using var bytes = new MemoryStream();
+        await using (var zip = new ZipArchive(bytes, ZipArchiveMode.Create))
+        {
+            var files = Directory.GetFiles(folder, "*.txt", SearchOption.AllDirectories);
+            foreach (var file in files.Where(file => Path.GetFileName(file) != Expected))
+            {
+                var path = Path.ChangeExtension(Path.GetRelativePath(ProgramsFolder, file), null);
+                await zip.CreateEntryFromFileAsync(file, path.Replace('\\', '/'));
+            }
+        }
+
+        await page.Press("Open a program…");
+        await page.SetInputFilesAsync(
+            "dialog input[multiple]", new FilePayload { Name = $"{name}.zip", MimeType = "application/zip", Buffer = bytes.ToArray() });
+        await page.WaitForFunctionAsync(
+            """
+            name => document.querySelector("akka-code").work?.key.endsWith(`drop:${name}`)
+              && /runs\.|to its end|ended early|not compile|did not run/.test(document.querySelector("akka-code [role=status]").textContent)
+            """,
+            name);
+        await page.EvaluateAsync("""document.querySelector("akka-player").backend.pause()""");
+    }
+
+    public static IEnumerable<string> TextsIn(JsonNode? node) => node switch
+    {
+        JsonObject fields => fields.SelectMany(field => TextsIn(field.Value)),
+        JsonArray items => items.SelectMany(TextsIn),
+        _ => [$"{node}"],
+    };
+
     /// <summary>Sends a request to the engine, and leaves the page as it is.</summary>
     public static async Task<JsonNode> AskEngine(this IPage page, string request) => JsonNode.Parse(
         await page.EvaluateAsync<string>($"async request => JSON.stringify(await {Backend}.ask(JSON.parse(request)))", request))!;
@@ -17,7 +56,7 @@ internal static class AkkaSteps
     /// <summary>Pauses at a time, before or after the one that is shown.</summary>
     public static async Task GoToSecond(this IPage page, int second)
     {
-        await page.Shows("akka-stage .node");
+        await page.Shows(":is(akka-stage .node, program-stage):visible");
         await page.EvaluateAsync($$"""second => ({{Backend}}.pause(), {{Backend}}.tryTo({ do: "go", time: second * 1e6 }))""", second);
         await page.Shows(".clock", $"{second}.0 s");
     }
@@ -40,4 +79,15 @@ internal static class AkkaSteps
     }
 
     public static async Task<string> TraceHash(this IPage page) => (string)(await page.AskEngine("""{"do": "report"}"""))["traceHash"]!;
+
+    /// <summary>Runs the lab's version of a file with one replacement, which may span lines, unlike one in the editor's search.</summary>
+    public static async Task RunWith(this IPage page, string file, string text, string with) => Assert.True(await page.EvaluateAsync<bool>(
+        """
+        ([file, text, replacement]) => {
+          const code = document.querySelector("akka-code");
+          code.work.change(file, code.work.originals[file].replace(text, replacement));
+          return code.work.isChanged && code.run();
+        }
+        """,
+        new[] { file, text, with }));
 }

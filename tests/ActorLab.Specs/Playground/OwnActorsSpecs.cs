@@ -47,27 +47,27 @@ public sealed class OwnActorsSpecs
         await using var site = await ServedSite.Start();
         var page = await site.Open("#akka/lost-deposit");
         await page.Shows("akka-puzzle", "Not solved: Counter account is broken");
-        await RunWith(page, "App/Account.cs", "Sender.Tell(new Balance(_balance + deposit.Amount));", "");
+        await page.RunWith("App/Account.cs", "Sender.Tell(new Balance(_balance + deposit.Amount));", "");
         await page.Shows("akka-puzzle", "Not solved: Requests Are Answered is broken");
-        await RunWith(
-            page, "App/Account.cs", "private void Store", "private new void Persist<T>(T e, Action<T> then) => then(e); void Store");
+        await page.RunWith(
+            "App/Account.cs", "private void Store", "private new void Persist<T>(T e, Action<T> then) => then(e); void Store");
         await page.Shows("akka-puzzle", "is broken");
-        await RunWith(page, "App/Teller.cs", "BalanceOf", "Read");
+        await page.RunWith("App/Teller.cs", "BalanceOf", "Read");
         await page.Shows("akka-puzzle", "Not solved: AppTest.cs did not compile");
         await page.EvaluateAsync("document.querySelector('akka-code').work.reset()");
-        await RunWith(page, "AppTest.cs", "keys: 6", "keys: 1");
+        await page.RunWith("AppTest.cs", "keys: 6", "keys: 1");
         await page.Shows("akka-puzzle", "Not solved: AppTest.cs grades the puzzle");
         await page.EvaluateAsync("localStorage.clear()");
 
         var puzzles = JsonNode.Parse(File.ReadAllText(Path.Combine(Examples, "applications.json")))!.AsArray()
-            .Where(application => application!["fix"] is not null);
+            .Where(application => application!["fix"] is not null && application["attack"] is null);
         foreach (var puzzle in puzzles)
         {
             await page.Visit("#puzzles/akka");
             await page.ClickAsync($"a[href='#akka/{puzzle!["name"]}']");
             await page.Shows($"akka-puzzle:has-text('{puzzle["title"]}')", "is broken");
             var fix = puzzle["fix"]!;
-            await RunWith(page, $"{fix["file"]}", $"{fix["wrong"]}", $"{fix["right"]}");
+            await page.RunWith($"{fix["file"]}", $"{fix["wrong"]}", $"{fix["right"]}");
             await page.Shows("akka-puzzle", "Solved: all properties hold");
         }
 
@@ -85,12 +85,12 @@ public sealed class OwnActorsSpecs
         var page = await site.Open("#puzzles/akka");
         foreach (var (name, actor, line) in new[]
         {
-            ("two-actors", "ponger answered", "from n2"), ("supervisor", "worker done", "Job 5 has failed"),
-            ("singleton", "machine last", "Issued ticket"), ("sharded-entity", "account-1 balance", "which makes"),
+            ("two-actors", "ponger", "from n2"), ("supervisor", "worker", "Job 5 has failed"),
+            ("singleton", "machine", "Issued ticket"), ("sharded-entity", "account-1", "which makes"),
         })
         {
             await page.Visit($"#akka/{name}");
-            await page.Shows("akka-stage .held", actor);
+            await page.Shows("program-stage .actor.of-own", actor);
             await page.GoToSecond(12);
             await page.Shows(name == "supervisor" ? "program-console li" : "akka-story li", line);
             await page.Shows("run-verdict:not(.broken)");
@@ -130,7 +130,7 @@ public sealed class OwnActorsSpecs
             {"folder": {"kind": "actors", "name": "supervisor"}, "saved": {"setup": {"name": "akka"}}}
             """));
         await page.Shows(Status, "version runs");
-        await RunWith(page, "Actors.cs", Handler, "ReceiveAsync<Job>(async job => { await Task.Delay(-1);");
+        await page.RunWith("Actors.cs", Handler, "ReceiveAsync<Job>(async job => { await Task.Delay(-1);");
         await page.GoToSecond(25);
         await page.Shows("akka-story li", "20 s in an await");
         foreach (var (code, sentence) in new[]
@@ -144,7 +144,7 @@ public sealed class OwnActorsSpecs
             ("new Thread(() => { }).Start();", "starts a thread"),
         })
         {
-            await RunWith(page, "Actors.cs", Handler, Handler + code);
+            await page.RunWith("Actors.cs", Handler, Handler + code);
             await page.Shows(".ending", $"line 37 of Actors.cs {sentence}");
         }
 
@@ -242,15 +242,4 @@ public sealed class OwnActorsSpecs
     }
 
     private static Task Run(IPage page) => page.ClickAsync("akka-code .primary");
-
-    /// <summary>Runs the lab's version of a file with one replacement, which may span lines, unlike one in the editor's search.</summary>
-    private static async Task RunWith(IPage page, string file, string text, string with) => Assert.True(await page.EvaluateAsync<bool>(
-        """
-        ([file, text, replacement]) => {
-          const code = document.querySelector("akka-code");
-          code.work.change(file, code.work.originals[file].replace(text, replacement));
-          return code.work.isChanged && code.run();
-        }
-        """,
-        new[] { file, text, with }));
 }

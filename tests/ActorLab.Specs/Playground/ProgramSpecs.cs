@@ -1,9 +1,8 @@
 using System.Globalization;
-using System.IO.Compression;
 using System.Text.Json.Nodes;
 using ActorLab.Specs.Live;
-using ActorLab.Specs.Pages;
 using Microsoft.Playwright;
+using static ActorLab.Specs.Playground.AkkaSteps;
 
 namespace ActorLab.Specs.Playground;
 
@@ -13,10 +12,6 @@ namespace ActorLab.Specs.Playground;
 /// </summary>
 public sealed class ProgramSpecs
 {
-    private const string Expected = "expected.txt";
-
-    private static readonly string Programs = Path.Combine(PageSpecs.Root, "tests", "ActorLab.Specs", "Playground", "Programs");
-
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "CI")]
     public Task A_Main_that_blocks_and_a_host_with_Akkas_modules_run_as_they_are() => Play("blocking-main", "hosted-modules");
@@ -24,7 +19,7 @@ public sealed class ProgramSpecs
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
     public Task Each_program_does_what_it_would_do_as_a_process() =>
-        Play([.. new DirectoryInfo(Programs).GetDirectories().Select(folder => folder.Name).Order()]);
+        Play([.. new DirectoryInfo(ProgramsFolder).GetDirectories().Select(folder => folder.Name).Order()]);
 
     private static async Task Play(params string[] names)
     {
@@ -34,7 +29,7 @@ public sealed class ProgramSpecs
         var unmet = new List<string>();
         foreach (var name in names)
         {
-            await Open(page, name);
+            await page.Drop(name);
             unmet.AddRange((await UnmetLines(page, name)).Select(line => $"{name}: {line}"));
         }
 
@@ -42,39 +37,12 @@ public sealed class ProgramSpecs
         Assert.Empty(site.Errors);
     }
 
-    /// <summary>The files end in <c>.txt</c> here, so that the specs' own build leaves them alone.</summary>
-    private static async Task Open(IPage page, string name)
-    {
-        var folder = Path.Combine(Programs, name);
-        using var bytes = new MemoryStream();
-        await using (var zip = new ZipArchive(bytes, ZipArchiveMode.Create))
-        {
-            var files = Directory.GetFiles(folder, "*.txt", SearchOption.AllDirectories);
-            foreach (var file in files.Where(file => Path.GetFileName(file) != Expected))
-            {
-                var path = Path.ChangeExtension(Path.GetRelativePath(Programs, file), null);
-                await zip.CreateEntryFromFileAsync(file, path.Replace('\\', '/'));
-            }
-        }
-
-        await page.Press("Open a program…");
-        await page.SetInputFilesAsync(
-            "dialog input[multiple]", new FilePayload { Name = $"{name}.zip", MimeType = "application/zip", Buffer = bytes.ToArray() });
-        await page.WaitForFunctionAsync(
-            """
-            name => document.querySelector("akka-code").work?.key.endsWith(`drop:${name}`)
-              && /runs\.|to its end|ended early|not compile|did not run/.test(document.querySelector("akka-code [role=status]").textContent)
-            """,
-            name);
-        await page.EvaluateAsync("""document.querySelector("akka-player").backend.pause()""");
-    }
-
     private static async Task<List<string>> UnmetLines(IPage page, string name)
     {
         var frame = await page.AskEngine("""{"do": "open", "saved": {"setup": {"name": "akka"}}}""");
         var reply = "";
         var unmet = new List<string>();
-        foreach (var line in await File.ReadAllLinesAsync(Path.Combine(Programs, name, Expected)))
+        foreach (var line in await File.ReadAllLinesAsync(Path.Combine(ProgramsFolder, name, Expected)))
         {
             if (line is ['>', ' ', .. var step])
             {
@@ -99,13 +67,6 @@ public sealed class ProgramSpecs
 
         return unmet;
     }
-
-    private static IEnumerable<string> TextsIn(JsonNode? node) => node switch
-    {
-        JsonObject fields => fields.SelectMany(field => TextsIn(field.Value)),
-        JsonArray items => items.SelectMany(TextsIn),
-        _ => [$"{node}"],
-    };
 
     private static string TextOf(JsonNode frame)
     {

@@ -3,7 +3,6 @@ using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
-using ActorLab.Playground;
 
 namespace ActorLab.BrowserCluster;
 
@@ -45,14 +44,6 @@ internal sealed class MessageCommands(ClusterMoment now, Func<LiveCluster> reach
             Parameter.Duration("by", "the delay").Between(TimeSpan.FromMilliseconds(1), LinkRule.LongestDelay), Writer)
             .Doing(c => StrikeWrite(c, new JournalFault(c.Duration("by"), Fails: false, KillPoint.None), "will be confirmed late")),
     ]);
-
-    public static string LineOfStep(int count) => count == 1 ? "message step" : $"message step {count}";
-
-    /// <summary>Time passes during this one command, so the run takes it itself.</summary>
-    /// <returns>How many steps a line asks for; null for any other command.</returns>
-    public static int? StepsIn(string line) => Commands.WordsOf(line) is ["message", "step", .. var rest]
-        ? int.TryParse(rest.LastOrDefault()?.Split('=')[^1], out var count) ? count : 1
-        : null;
 
     private static HopPattern PatternOf(CommandContext c)
     {

@@ -64,7 +64,7 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
 
     /// <summary>The line of the command that has led here; null if only time has passed.</summary>
     public string? Command =>
-        Move != "" && TimedMove.Parse(Move).Line is var line && MessageCommands.StepsIn(line) is null ? line : null;
+        Move != "" && TimedMove.Parse(Move).Line is var line && StepCommand.StepsIn(line) is null ? line : null;
 
     public FaultPlan Faults { get; }
 

@@ -185,7 +185,7 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
     {
         var line = move == TimePasses ? null : TimedMove.Parse(move).Line;
         var reply = line is null ? null : CommandsAt(from).Run(line);
-        var steps = line is null ? null : MessageCommands.StepsIn(line);
+        var steps = line is null ? null : StepCommand.StepsIn(line);
         if (line is not null && steps is null)
         {
             return new ClusterMoment(from, move, _cluster) { Reply = reply };

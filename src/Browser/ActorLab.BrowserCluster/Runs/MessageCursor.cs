@@ -54,7 +54,7 @@ internal sealed class MessageCursor(ClusterRun run)
         var limit = run.Now.Time + MaxWaitMicros;
         while (run.Now is { Ending: null } && run.Now.Time < limit)
         {
-            run.Take(TimedMove.Of(run.Now.Time, MessageCommands.LineOfStep(1)));
+            run.Take(TimedMove.Of(run.Now.Time, StepCommand.LineOf(1)));
             if (Array.FindIndex(run.Now.Messages.Steps, HopWords.IsHalt) is >= 0 and var first)
             {
                 return Show((run.Now, first));
@@ -107,12 +107,12 @@ internal sealed class MessageCursor(ClusterRun run)
         if (_chosen is var (moment, place) && moment == run.Now && moment.Time > moment.Before?.Time)
         {
             var halts = moment.Messages.Steps.Take(place + 1).Count(HopWords.IsHalt);
-            if (!moment.IsHalt || halts < MessageCommands.StepsIn(TimedMove.Parse(moment.Move).Line))
+            if (!moment.IsHalt || halts < StepCommand.StepsIn(TimedMove.Parse(moment.Move).Line))
             {
                 run.GoTo(moment.Number - 1);
                 if (halts > 0)
                 {
-                    run.Take(TimedMove.Of(run.Now.Time, MessageCommands.LineOfStep(halts)));
+                    run.Take(TimedMove.Of(run.Now.Time, StepCommand.LineOf(halts)));
                 }
             }
         }

@@ -67,10 +67,11 @@
  * @typedef {{id: number, parent: number, depth: number, isHead: boolean}} TreePlace
  * @typedef {{from: string, number?: number}} SenderFrame
  * @typedef {{now: number, nodes: AkkaNode[], singletons: SingletonFrame[], explanation: AkkaSentence[], events: AkkaEvent[],
- *   log: AkkaLogLine[], entities: EntityStep[], starved?: string[], values?: HeldValue[], ownLog?: AkkaLogLine[], program?: ProgramFrame,
- *   parts?: string[]}} AkkaFrame
+ *   log: AkkaLogLine[], entities: EntityStep[], starved?: string[], actors?: ActorsFrame, values?: HeldValue[], ownLog?: AkkaLogLine[],
+ *   program?: ProgramFrame, parts?: string[]}} AkkaFrame
  * @typedef {{forLink?: string, used: HoconSetting[], ignored: IgnoredSetting[]}} SettingsReport
  * @typedef {{traceHash: string, requests: RequestTotals, events: AkkaEvent[]}} RunReport
+ * @typedef {{lines: RecordLine[]}} SearchReport
  * @typedef {{name: string, life: "starting" | "running" | "silent" | "paused" | "down", isStale: boolean, view?: NodeSnapshot,
  *   isStandalone: boolean}} AkkaNode
  * @typedef {{path: string, phase: "running" | "unknown" | "handingOver" | "takingOver" | "missing" | "duplicated", homes: string[],
@@ -83,16 +84,29 @@
  *   label: string, text: string, number: number, at: number, seenBy: string[], log?: AkkaLogLine}} AkkaEvent
  * @typedef {{at: number, node: string, level: string, text: string}} AkkaLogLine
  * @typedef {{at: number, node: string, region: string, shard: string, entity: string, kind: string, lastEvent?: number}} EntityStep
+ * @typedef {{actors: ShownActor[], hops: ShownHop[], troubles: RecordLine[], caption?: string, isStep: boolean, moves: MessageMove[],
+ *   trail?: TrailFrame, open?: OpenActor, remark?: string}} ActorsFrame
  * @typedef {{node?: string, part: string, name: string, text: string, detail?: string}} HeldValue
  * @typedef {{replaced: string[], reading: string[], clients: "none" | "waiting" | "sending" | "finishing" | "finished"}} ProgramFrame
  * @typedef {{node?: string, path: string, value: string, line: number, key: string}} HoconSetting
  * @typedef {{key: string, line: number, kind: "overridden" | "unknown" | "foreign" | "doubtful", reason: string}} IgnoredSetting
  * @typedef {{answered: number, lost: number, outageSeconds: number, summary?: string}} RequestTotals
+ * @typedef {{at: number, text: string, hop: number, isTrouble: boolean, moment?: number, step?: number}} RecordLine
  * @typedef {{node: string, uid: number, at: number, settings: SettingsView, gossip: GossipView, hasEnded: boolean, isShuttingDown: boolean,
  *   joining?: JoinView, heartbeats: HeartbeatView[], resolver?: ResolverView, refused: RefusedPeer[], singletons: ManagerView[],
  *   proxies: ProxyView[], regions: RegionView[], coordinators: CoordinatorView[], openBreakers: string[], mailboxes: MailboxView[],
  *   restarts: number, deadLetters: number, news?: NodeNews}} NodeSnapshot
  * @typedef {{from: string, to: string}} HandOverOffer
+ * @typedef {{id: number, node: string, parent: number, name: string,
+ *   kind: "own" | "code" | "region" | "shard" | "proxy" | "router" | "journal" | "stream" | "library" | "plumbing" | "nowhere",
+ *   fields?: FieldFrame[], behaviour?: string, event?: FieldFrame, mailbox?: QueueFrame, stash?: QueueFrame, stages?: StreamStage[],
+ *   folded: number, hasStopped: boolean, isAside: boolean}} ShownActor
+ * @typedef {{id: number, from: string, to: string, label: string, text: string,
+ *   standing: "delivered" | "current" | "inFlight" | "held" | "lost", order: number, moves: MessageMove[]}} ShownHop
+ * @typedef {{label: string, line: string}} MessageMove
+ * @typedef {{title: string, ending: string, tone: "plain" | "good" | "bad" | "warn" | "dim" | "strong", lanes: TrailLane[],
+ *   events: TrailEvent[], current?: number}} TrailFrame
+ * @typedef {{id: number, node: string, name: string, path: string, type: string, fields: FieldFrame[], lines: RecordLine[]}} OpenActor
  * @typedef {{downing: string, heartbeatMillis: number, threshold: number, removalMarginMillis: number,
  *   minimums: MemberMinimum[]}} SettingsView
  * @typedef {{members: GossipMember[], leader?: string, oldest?: string, version?: string, hasConverged?: boolean, seenBy: string[],
@@ -111,6 +125,10 @@
  *   rebalanceThreshold?: number, rebalanceLimit?: number}} CoordinatorView
  * @typedef {{path: string, queued: number}} MailboxView
  * @typedef {{cursor: number, events: NodeEvent[], entities: EntityStep[]}} NodeNews
+ * @typedef {{name: string, hasDemand: boolean, buffered: number, capacity: number}} StreamStage
+ * @typedef {{node: string, name: string}} TrailLane
+ * @typedef {{at: number, kind: "send" | "expire" | "deliver" | "drop" | "note", lane: number, label: string, text: string, step: number,
+ *   from?: number, toward?: number}} TrailEvent
  * @typedef {{count: number, role?: string}} MemberMinimum
  * @typedef {{node: string, address: string, uid: number, status: string, isReachable: boolean, roles: string[], version: string,
  *   upNumber?: number}} GossipMember
