@@ -113,7 +113,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open("#akka/paxos-actors");
-        await page.ClickAsync("program-stage .flight.held >> nth=0");
+        await page.ClickAsync("program-stage .flight:has-text('held:') >> nth=0");
         await page.Press("Release");
         await page.Shows("run-caption", "handles “Prepare 1”");
         await page.Shows(".editor .ran");
@@ -134,7 +134,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open("#akka/paxos-actors");
-        await page.Shows("program-stage .flight.held");
+        await page.Shows("program-stage .flight:has-text('held:')");
         await page.EvaluateAsync("document.querySelector('akka-player').backend.pause()");
         await page.AskEngine("""{"do": "open", "saved": {"setup": {"name": "akka", "values": {"rate": 0}}}}""");
         await Go(page, 10);
@@ -173,7 +173,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
         foreach (var classic in classics)
         {
             var page = await site.Open($"#akka/{classic!["name"]}");
-            await page.Shows("program-stage .flight.held");
+            await page.Shows("program-stage .flight:has-text('held:')");
             await page.Shows("run-verdict:not(.broken)");
             await page.Press("Show me");
             await page.Shows("run-verdict.broken");
