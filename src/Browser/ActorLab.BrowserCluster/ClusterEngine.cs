@@ -39,7 +39,8 @@ internal sealed class ClusterEngine(
     {
         "use" => Use(request),
         "open" => Open(request),
-        "search" => new SearchReport(Run.Cursor.Search(request.Text("words"), Enum.Parse<WantedSteps>(request.Text("show"), ignoreCase: true))),
+        "search" =>
+            new SearchReport(Run.Cursor.Search(request.Text("words"), Enum.Parse<WantedSteps>(request.Text("show"), ignoreCase: true))),
         "settings" => Examine(request.TextOrNull("hocon")),
         "report" => new RunReport($"{Run.Now.TraceHash:x16}", Run.Now.Requests, [.. Run.Now.Path().SelectMany(moment => moment.News)]),
         "command" => Obey(request),

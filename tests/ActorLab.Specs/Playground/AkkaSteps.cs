@@ -15,7 +15,9 @@ internal static class AkkaSteps
 
     public static readonly string ProgramsFolder = Path.Combine(PageSpecs.Root, "tests", "ActorLab.Specs", "Playground", "Programs");
 
-    /// <summary>Opens a folder of <see cref="ProgramsFolder"/>. Its files end in <c>.txt</c>, so that the specs' own build leaves them alone.</summary>
+    /// <summary>
+    /// Opens a folder of <see cref="ProgramsFolder"/>. Its files end in <c>.txt</c>, so that the specs' own build leaves them alone.
+    /// </summary>
     public static async Task Drop(this IPage page, string name)
     {
         var folder = Path.Combine(ProgramsFolder, name);

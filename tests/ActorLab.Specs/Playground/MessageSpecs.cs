@@ -100,7 +100,8 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
 
         await page.Shows(".trail h2", "<img src=x");
         var all = await page.InnerTextAsync("body") + await Reply(page, "message list Knot");
-        Assert.DoesNotContain("hunter2", await page.EvaluateAsync<string>("JSON.stringify(document.querySelector('akka-player').backend.frame)"));
+        Assert.DoesNotContain(
+            "hunter2", await page.EvaluateAsync<string>("JSON.stringify(document.querySelector('akka-player').backend.frame)"));
         Assert.DoesNotContain("No message matches", all);
         Assert.DoesNotContain(new string('x', 100), all);
         Assert.DoesNotContain("The lab has run my code", await page.InnerTextAsync("program-console"));
@@ -167,7 +168,8 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
     public async Task Each_classic_is_broken_by_held_messages_and_its_fix_withstands_them()
     {
         await using var site = await ServedSite.Start();
-        var applications = JsonNode.Parse(File.ReadAllText(Path.Combine(PageSpecs.Root, "docs", "examples", "Actors", "applications.json")))!;
+        var applications = JsonNode.Parse(File.ReadAllText(Path.Combine(PageSpecs.Root, "docs", "examples", "Actors",
+            "applications.json")))!;
         var classics = applications.AsArray().Where(application => application!["attack"] is not null).ToList();
         Assert.Equal(3, classics.Count);
         foreach (var classic in classics)
@@ -242,7 +244,8 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
 
     private static Task Go(IPage page, int second) => page.AskEngine($$"""{"do": "go", "time": {{second}}000000}""");
 
-    private static Task<JsonNode> Run(IPage page, string line) => page.AskEngine(new JsonObject { ["do"] = "command", ["line"] = line }.ToJsonString());
+    private static Task<JsonNode> Run(IPage page, string line) =>
+        page.AskEngine(new JsonObject { ["do"] = "command", ["line"] = line }.ToJsonString());
 
     /// <returns>What the command prints, or its refusal.</returns>
     private static async Task<string> Reply(IPage page, string line)

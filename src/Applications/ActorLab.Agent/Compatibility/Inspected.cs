@@ -35,9 +35,12 @@ internal static class Inspected
     public static readonly AkkaMember StreamLogics = Row(Streams, $"{Fusing}.GraphInterpreterShell", "_logics", "GraphStageLogic[]");
     public static readonly AkkaMember StreamConnections = Row(Streams, $"{Fusing}.GraphInterpreterShell", "_connections", "Connection[]");
     public static readonly AkkaMember StreamAssembly = Row(Streams, $"{Fusing}.GraphInterpreterShell", "_assembly", "GraphAssembly");
-    public static readonly AkkaMember StreamParts = Row(Streams, $"{Fusing}.GraphAssembly", "Stages", "IGraphStageWithMaterializedValue`2[]");
-    public static readonly AkkaMember ConnectionSource = Row(Streams, $"{Fusing}.GraphInterpreter+Connection", "OutOwner", "GraphStageLogic");
-    public static readonly AkkaMember ConnectionTarget = Row(Streams, $"{Fusing}.GraphInterpreter+Connection", "InOwner", "GraphStageLogic");
+    public static readonly AkkaMember StreamParts = Row(
+        Streams, $"{Fusing}.GraphAssembly", "Stages", "IGraphStageWithMaterializedValue`2[]");
+    public static readonly AkkaMember ConnectionSource = Row(
+        Streams, $"{Fusing}.GraphInterpreter+Connection", "OutOwner", "GraphStageLogic");
+    public static readonly AkkaMember ConnectionTarget = Row(
+        Streams, $"{Fusing}.GraphInterpreter+Connection", "InOwner", "GraphStageLogic");
     public static readonly AkkaMember ConnectionState = Row(Streams, $"{Fusing}.GraphInterpreter+Connection", "PortState", "Int32");
 
     // Gossip and joining.

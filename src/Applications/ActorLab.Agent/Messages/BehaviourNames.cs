@@ -16,7 +16,8 @@ internal static class BehaviourNames
         var inner = behaviour;
         for (var depth = 0; depth < MaxWrappers && inner?.Target is { } closure && !IsOfProgram(inner.Method, host); depth++)
         {
-            inner = closure is ActorBase ? null : ObjectText.FieldsOf(closure).Select(field => field.Value).OfType<Delegate>().FirstOrDefault();
+            inner = closure is ActorBase
+                ? null : ObjectText.FieldsOf(closure).Select(field => field.Value).OfType<Delegate>().FirstOrDefault();
         }
 
         if (inner is null || !IsOfProgram(inner.Method, host))
@@ -37,7 +38,8 @@ internal static class BehaviourNames
         }
 
         var outer = name[1..].Split('>')[0];
-        var isReturned = MethodsBeside(inner.Method).Any(method => method.Name == outer && method.ReturnType.IsSubclassOf(typeof(Delegate)));
+        var isReturned = MethodsBeside(inner.Method)
+            .Any(method => method.Name == outer && method.ReturnType.IsSubclassOf(typeof(Delegate)));
         return isReturned ? outer : OnlyCallIn(inner.Method);
     }
 

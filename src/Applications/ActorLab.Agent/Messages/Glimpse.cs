@@ -83,6 +83,7 @@ internal sealed class Glimpse(string type, string[]? names, object?[] values)
             return $"{type} {Whole(values[0])}".Trim();
         }
 
-        return names.Length == 0 ? type : $"{type} {{ {string.Join(", ", names.Zip(values, (name, value) => $"{name} = {Whole(value)}"))} }}";
+        var fields = string.Join(", ", names.Zip(values, (name, value) => $"{name} = {Whole(value)}"));
+        return names.Length == 0 ? type : $"{type} {{ {fields} }}";
     }
 }

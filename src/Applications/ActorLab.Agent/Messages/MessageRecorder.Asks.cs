@@ -61,7 +61,8 @@ internal sealed partial class MessageRecorder
         var wanted = ClassOf(question.Promise.Reference).Promised!;
         var flaw = content switch
         {
-            Status.Failure { Cause: { } cause } when !typeof(Status).IsAssignableFrom(wanted) => $"a failure: {GlimpseReader.Describe(cause)}",
+            Status.Failure { Cause: { } cause } when !typeof(Status).IsAssignableFrom(wanted) =>
+                $"a failure: {GlimpseReader.Describe(cause)}",
             _ when !wanted.IsInstanceOfType(content) => $"of the wrong type: the Ask expects {ObjectText.NameOf(wanted)}",
             _ => null,
         };
@@ -81,9 +82,9 @@ internal sealed partial class MessageRecorder
 
     private void ForgetQuestionsOf(string node)
     {
-        foreach (var key in _questions.Values.Where(question => question.Promise.Node == node).Select(question => question.Promise.Key).ToList())
+        foreach (var question in _questions.Values.Where(question => question.Promise.Node == node).ToList())
         {
-            _questions.Remove(key);
+            _questions.Remove(question.Promise.Key);
         }
     }
 

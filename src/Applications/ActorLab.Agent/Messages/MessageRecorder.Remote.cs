@@ -18,7 +18,9 @@ internal sealed partial class MessageRecorder
     private readonly Dictionary<object, Hop> _packets = new(ReferenceEqualityComparer.Instance);
     private readonly List<(ReadOnlyMemory<byte> Packet, Hop Hop)> _received = [];
 
-    /// <summary>Asked about each message from another node, with its hop, receiver and sender. If it says yes, it has taken the message.</summary>
+    /// <summary>
+    /// Asked about each message from another node, with its hop, receiver and sender. If it says yes, it has taken the message.
+    /// </summary>
     public Func<Hop, IActorRef, object, IActorRef?, bool>? Intercept { get; set; }
 
     /// <summary>Delivers a message that <see cref="Intercept"/> has taken, and now lets pass.</summary>

@@ -270,7 +270,8 @@ internal sealed partial class MessageRecorder
             return;
         }
 
-        if (actor.Place.Type is "DistributedPubSubMediator" or "Topic" && posted.Message.GetType().Name is "Publish" or "Send" or "SendToAll")
+        if (actor.Place.Type is "DistributedPubSubMediator" or "Topic"
+            && posted.Message.GetType().Name is "Publish" or "Send" or "SendToAll")
         {
             Write(HopEvent.Lost, actor.Place, posted.Hop, $"it was published while {actor.Place.Node} knew of no subscriber");
             return;

@@ -15,7 +15,8 @@ internal static class StreamStages
     public static StreamStage[] Of(object? interpreter)
     {
         var shell = (Inspected.StreamShells.Peek(interpreter) as IEnumerable)?.Cast<object>().FirstOrDefault();
-        if (Inspected.StreamLogics.Peek(shell) is not object[] logics || Inspected.StreamConnections.Peek(shell) is not object?[] connections
+        if (Inspected.StreamLogics.Peek(shell) is not object[] logics
+            || Inspected.StreamConnections.Peek(shell) is not object?[] connections
             || Inspected.StreamParts.Peek(Inspected.StreamAssembly.Peek(shell)) is not object[] parts)
         {
             return [];
@@ -67,7 +68,8 @@ internal static class StreamStages
     private static (int Buffered, int Capacity) BufferOf(object logic)
     {
         var buffer = ObjectText.FieldsOf(logic).Select(field => field.Value)
-            .FirstOrDefault(value => value?.GetType() is { Namespace: "Akka.Streams.Implementation" } type && type.GetInterface("IBuffer`1") is not null);
+            .FirstOrDefault(value => value?.GetType() is { Namespace: "Akka.Streams.Implementation" } type
+                && type.GetInterface("IBuffer`1") is not null);
         var face = buffer?.GetType().GetInterface("IBuffer`1");
         return (face?.GetProperty("Used")?.GetValue(buffer) as int? ?? 0, face?.GetProperty("Capacity")?.GetValue(buffer) as int? ?? 0);
     }

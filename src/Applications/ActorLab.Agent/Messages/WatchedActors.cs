@@ -4,7 +4,9 @@ using Akka.Routing;
 
 namespace ActorLab.Agent;
 
-/// <summary>Gives each actor its <see cref="ActorPlace"/> when it is first seen. It knows Akka's modules by the names of their classes.</summary>
+/// <summary>
+/// Gives each actor its <see cref="ActorPlace"/> when it is first seen. It knows Akka's modules by the names of their classes.
+/// </summary>
 internal sealed class WatchedActors(IRecordedHost host)
 {
     /// <summary>Messages to an actor that has stopped still find its place, if fewer than this many have stopped since.</summary>

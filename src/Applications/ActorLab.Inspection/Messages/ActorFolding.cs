@@ -43,13 +43,16 @@ internal sealed class ActorFolding
         };
         foreach (var tops in nodes)
         {
-            AddNode(tops.Key, [.. tops], actors.Count(actor => actor.Place.Node == tops.Key && actor.Place.Parent?.Kind == PlaceKind.Shard));
+            AddNode(
+                tops.Key, [.. tops], actors.Count(actor => actor.Place.Node == tops.Key && actor.Place.Parent?.Kind == PlaceKind.Shard));
         }
     }
 
     public ShownActor[] Shown => [.. _shown];
 
-    /// <summary>What stands for an actor on the stage: itself or the parent that it is folded into, as <c>n1/7</c>, or else its node.</summary>
+    /// <summary>
+    /// What stands for an actor on the stage: itself or the parent that it is folded into, as <c>n1/7</c>, or else its node.
+    /// </summary>
     public string AddressOf(ActorPlace actor)
     {
         for (var place = actor; place is not null; place = place.Parent)
@@ -82,7 +85,8 @@ internal sealed class ActorFolding
 
     private static QueueFrame? QueueOf(List<Hop> hops) => hops.Count == 0
         ? null
-        : new([.. hops.Take(MaxQueued).Select(hop => new FieldFrame($"{hop.Id}", SafeText.Shorten(hop.Message.Label, 20), "warn"))], hops.Count);
+        : new([.. hops.Take(MaxQueued).Select(hop => new FieldFrame($"{hop.Id}", SafeText.Shorten(hop.Message.Label, 20), "warn"))],
+            hops.Count);
 
     private void AddNode(string node, List<ActorState> tops, int entities)
     {
@@ -103,7 +107,9 @@ internal sealed class ActorFolding
     /// <summary>The oldest come first, so that actors keep their places. One in play, or with a backlog, always has room.</summary>
     private List<ActorState> Choose(List<ActorState> actors, int room)
     {
-        var ordered = actors.Count <= room ? actors : [.. actors.OrderBy(actor => actor.Place.Kind == PlaceKind.Own).ThenBy(actor => actor.Place.Id)];
+        var ordered = actors.Count <= room
+            ? actors
+            : [.. actors.OrderBy(actor => actor.Place.Kind == PlaceKind.Own).ThenBy(actor => actor.Place.Id)];
         var urgent = ordered.Skip(room).Where(actor => _unfolded.Contains(actor.Place.Id)).Take(_room.Children)
             .Union(ordered.Skip(room).Where(actor => actor.Mailbox.Count + actor.Stash.Count > 1).Take(1));
         return [.. ordered.Take(room).Concat(urgent).OrderBy(RankOf).ThenBy(actor => actor.Place.Id)];

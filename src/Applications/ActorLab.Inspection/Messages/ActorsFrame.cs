@@ -83,7 +83,8 @@ internal enum HopStanding
 /// <param name="Standing">How far it has come.</param>
 /// <param name="Order">How many of the shown hops have led to it.</param>
 /// <param name="Moves">What the reader can do to it.</param>
-internal sealed record ShownHop(int Id, string From, string To, string Label, string Text, HopStanding Standing, int Order, MessageMove[] Moves);
+internal sealed record ShownHop(
+    int Id, string From, string To, string Label, string Text, HopStanding Standing, int Order, MessageMove[] Moves);
 
 /// <param name="Label">For its button.</param>
 /// <param name="Line">A console command.</param>

@@ -155,7 +155,8 @@ internal sealed class ActorsScene(ActorsState state, IReadOnlyList<MessageStep> 
             }
 
             var halts = recent.Where(HopWords.IsHalt).ToList();
-            var step = halts.FindLast(halt => now - halt.At <= SampleMicros && (HopWords.IsTrouble(halt) || halt.What == HopEvent.Restarted))
+            var step = halts.FindLast(halt => now - halt.At <= SampleMicros
+                && (HopWords.IsTrouble(halt) || halt.What == HopEvent.Restarted))
                 ?? halts.FindLast(halt => halt.Actor.Kind == PlaceKind.Own && shown.Exists(hop => hop.Id == halt.Hop?.Id));
             return step is null ? null : HopWords.SentenceOf(step);
         }

@@ -28,8 +28,15 @@ internal sealed class ActorState(ActorPlace place, object owner)
 
     public bool HasStopped => Life?.What == HopEvent.Stopped;
 
-    public ActorState CopyFor(object newOwner) =>
-        new(place, newOwner) { Glimpse = Glimpse, Mailbox = [.. Mailbox], Stash = [.. Stash], Awaits = Awaits, Life = Life, Stages = Stages };
+    public ActorState CopyFor(object newOwner) => new(place, newOwner)
+    {
+        Glimpse = Glimpse,
+        Mailbox = [.. Mailbox],
+        Stash = [.. Stash],
+        Awaits = Awaits,
+        Life = Life,
+        Stages = Stages,
+    };
 }
 
 /// <summary>A message of the program's between two nodes.</summary>

@@ -40,7 +40,8 @@ internal static class HopWords
     };
 
     public static string SentenceOf(MessageStep step) =>
-        (step.Hop is { } hop ? ClauseOf(step, hop) : ClauseOfLife(step)) is var clause && clause.StartsWith("the ", StringComparison.Ordinal)
+        (step.Hop is { } hop ? ClauseOf(step, hop) : ClauseOfLife(step)) is var clause
+            && clause.StartsWith("the ", StringComparison.Ordinal)
             ? $"T{clause[1..]}."
             : $"{clause}.";
 

@@ -26,7 +26,8 @@ internal static class MessageMoves
     {
         var hop = remote.Hop;
         var type = hop.Message.Type;
-        var pattern = new HopPattern(type != "" && type.All(letter => char.IsLetterOrDigit(letter) || letter == '_') ? type : null, hop.From.Node, hop.To.Node);
+        var pattern = new HopPattern(
+            type != "" && type.All(letter => char.IsLetterOrDigit(letter) || letter == '_') ? type : null, hop.From.Node, hop.To.Node);
         var earlier = state.Remote.TakeWhile(other => other.Hop.Id != hop.Id).ToList();
         var drop = new MessageMove("Drop", LineOf("drop", _ => true));
         if (!remote.IsHeld)

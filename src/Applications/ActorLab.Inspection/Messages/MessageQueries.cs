@@ -101,7 +101,8 @@ internal sealed class MessageQueries(Func<CancellationToken, Task<MessageRecord>
         var trail = RequestTrail.Of((int)c.Integer("number"), record.Stretches)
             ?? throw new CommandFailed($"The record has no message {c.Integer("number")}: message list shows those that it has.");
         var showsAll = c.Flag("akka") || !trail.First.Is(HopTraits.Own);
-        var steps = trail.Steps.Where(step => (showsAll || step.Hop!.Is(HopTraits.Own)) && step.What is not (HopEvent.Taken or HopEvent.Arrived));
+        var steps = trail.Steps.Where(
+            step => (showsAll || step.Hop!.Is(HopTraits.Own)) && step.What is not (HopEvent.Taken or HopEvent.Arrived));
         c.Table(["after", "number", "cause", "what happened"], steps.Select(Cell[] (step) =>
         [
             step.At == trail.First.At ? "" : HopWords.Span(step.At - trail.First.At), $"{step.Hop!.Id}",

@@ -25,7 +25,8 @@ internal sealed class TrailDiagram
     {
         var showsAll = withAkka || !trail.First.Is(HopTraits.Own);
         var steps = trail.Steps.Index().Where(step => showsAll || step.Item.Hop!.Is(HopTraits.Own)).ToList();
-        var lanes = steps.SelectMany(step => step.Item.What == HopEvent.Sent ? [step.Item.Actor, step.Item.Hop!.To] : new[] { step.Item.Actor })
+        var lanes = steps.SelectMany(step => step.Item.What == HopEvent.Sent
+            ? [step.Item.Actor, step.Item.Hop!.To] : new[] { step.Item.Actor })
             .Select(LaneOf).Distinct().GroupBy(lane => lane.Node).SelectMany(ofNode => ofNode);
         var diagram = new TrailDiagram([.. lanes]);
         int? shown = null;
@@ -93,7 +94,8 @@ internal sealed class TrailDiagram
     /// <summary>A message that is sent in a turn leaves at that turn's event.</summary>
     private void Depart(Hop hop, TrailEvent sending)
     {
-        if (_receipts.TryGetValue(hop.Cause, out var turn) && _events[turn] is var cause && (cause.Lane, cause.At) == (sending.Lane, hop.At))
+        if (_receipts.TryGetValue(hop.Cause, out var turn) && _events[turn] is var cause
+            && (cause.Lane, cause.At) == (sending.Lane, hop.At))
         {
             _departures[hop.Id] = turn;
             return;

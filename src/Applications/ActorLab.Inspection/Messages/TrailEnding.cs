@@ -40,7 +40,8 @@ internal sealed class TrailEnding(RequestTrail trail, ActorsState state, Func<st
         {
             var isOwn = first.Is(HopTraits.Own);
             return stuck.Count > 0 ? (reasons + more, tone)
-                : (isOwn ? $"It was handled, and so was all that it has caused so far.{more}" : "This is one of Akka's own messages.", Tone.Good);
+                : (isOwn ? $"It was handled, and so was all that it has caused so far.{more}" : "This is one of Akka's own messages.",
+                    Tone.Good);
         }
 
         var lead = trail switch

@@ -23,7 +23,8 @@ internal sealed class MessageCommands(ClusterMoment now, Func<LiveCluster> reach
         Parameter.Flag("all", "all that match"),
     ];
 
-    private static readonly Parameter Writer = Parameter.Text("of", "a persistence id; the next write of any actor if omitted", 500).AsSwitch();
+    private static readonly Parameter Writer = Parameter.Text("of", "a persistence id; the next write of any actor if omitted", 500)
+        .AsSwitch();
 
     public Palette Palette => new("message", "Follow the program's messages, hold or drop those between nodes, or strike one write.",
     [

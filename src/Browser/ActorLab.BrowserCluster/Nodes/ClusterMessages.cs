@@ -119,7 +119,8 @@ internal sealed class ClusterMessages : IRecordedHost
             return $"{to} is down";
         }
 
-        var isCut = _cluster.InForce.Cuts.Any(cut => (cut.From.Name == from && cut.To.Name == to) || (cut.From.Name == to && cut.To.Name == from));
+        var isCut = _cluster.InForce.Cuts.Any(
+            cut => (cut.From.Name == from && cut.To.Name == to) || (cut.From.Name == to && cut.To.Name == from));
         return isCut ? $"the link between {from} and {to} is cut" : null;
     }
 }

@@ -136,7 +136,8 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         EventFrame mark;
         if (Command is { } line && !ChangedNothing(line))
         {
-            mark = EventFrame.OfFault(Number, line.Split(' ', 2) is ["node" or "partition" or "cluster" or "message", var rest] ? rest : line);
+            mark = EventFrame.OfFault(
+                Number, line.Split(' ', 2) is ["node" or "partition" or "cluster" or "message", var rest] ? rest : line);
         }
         else if ((Array.Find(News, told => told.Kind == AkkaEventKind.Decision) ?? News.FirstOrDefault()) is { } told)
         {

@@ -40,7 +40,9 @@ internal sealed class MessageCursor(ClusterRun run)
 
     public void Clear() => _chosen = null;
 
-    /// <summary>Goes to the next step of the request that is followed, or of the open actor, or else to the next one of the program.</summary>
+    /// <summary>
+    /// Goes to the next step of the request that is followed, or of the open actor, or else to the next one of the program.
+    /// </summary>
     /// <returns>False if none came in time.</returns>
     public bool Next(ActorsLook look)
     {
@@ -199,7 +201,9 @@ internal sealed class MessageCursor(ClusterRun run)
     {
         var stretches = new List<MessageStep[]> { last };
         var count = last.Length;
-        for (var moment = run.Now.Before; moment is not null && time - moment.Time < ActorsScene.RecentMicros && count < MaxRecentSteps; moment = moment.Before)
+        for (var moment = run.Now.Before;
+            moment is not null && time - moment.Time < ActorsScene.RecentMicros && count < MaxRecentSteps;
+            moment = moment.Before)
         {
             stretches.Insert(0, moment.Messages.Steps);
             count += moment.Messages.Steps.Length;
