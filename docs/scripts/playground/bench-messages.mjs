@@ -4,7 +4,7 @@ import { address, launch, report } from "./browser.mjs";
 
 const ROUNDS = 7;
 const WARM_SECONDS = 10;
-const MEASURED_SECONDS = 6;
+const MEASURED_SECONDS = 20;
 
 const browser = await launch();
 const page = await browser.newPage();
@@ -18,22 +18,29 @@ const ask = request => page.evaluate(sent => document.querySelector("akka-player
 /** @type {(rate: number, recordsMessages: boolean) => Promise<unknown>} */
 const open = (rate, recordsMessages) => ask({ do: "open", recordsMessages, saved: { setup: { name: "akka", values: { rate } } } });
 
-/** The worker has one thread, and nothing else runs, so the time that passes is its processor time. */
+const devTools = await browser.newBrowserCDPSession();
+
+/** Of all the browser's processes. The page is paused, so only its engine works. */
+async function processorSeconds() {
+  const { processInfo } = await devTools.send("SystemInfo.getProcessInfo");
+  return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+}
+
 async function cost() {
   for (const rate of [4, 100]) {
     const ratios = [];
     const hashes = new Set();
     for (let round = 0; round < ROUNDS; round++) {
-      const millis = new Map();
+      const seconds = new Map();
       for (const records of round % 2 ? [true, false] : [false, true]) {
         await open(rate, records);
         await ask({ do: "go", time: WARM_SECONDS * 1e6 });
-        const start = performance.now();
+        const start = await processorSeconds();
         await ask({ do: "go", time: (WARM_SECONDS + MEASURED_SECONDS) * 1e6 });
-        millis.set(records, performance.now() - start);
+        seconds.set(records, await processorSeconds() - start);
         hashes.add((await ask({ do: "report" })).traceHash);
       }
-      ratios.push(100 * millis.get(true) / millis.get(false));
+      ratios.push(100 * seconds.get(true) / seconds.get(false));
     }
     report(`${rate} requests a second, with the record to without`, ratios, "%");
     console.log(`  ${hashes.size} trace hash in all these runs`);

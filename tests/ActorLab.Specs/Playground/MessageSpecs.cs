@@ -201,8 +201,10 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
         await page.GoToSecond(5);
         await page.Shows("program-stage", "more actors");
         Assert.InRange(await page.Locator("program-stage .actor").CountAsync(), 3, 40);
+        await page.Press("Code");
         await page.IsLegible();
 
+        await page.Press("Code");
         await page.Drop("back-pressure");
         await page.GoToSecond(10);
         await page.Shows(".stream-stage.full", "8 of 8");

@@ -17,7 +17,8 @@ internal static class BehaviourNames
         for (var depth = 0; depth < MaxWrappers && inner?.Target is { } closure && !IsOfProgram(inner.Method, host); depth++)
         {
             inner = closure is ActorBase
-                ? null : ObjectText.FieldsOf(closure).Select(field => field.Value).OfType<Delegate>().FirstOrDefault();
+                ? null
+                : ObjectText.FieldsOf(closure).Select(field => field.Value).OfType<Delegate>().FirstOrDefault();
         }
 
         if (inner is null || !IsOfProgram(inner.Method, host))

@@ -27,7 +27,7 @@ export function attackOf(application, backend, run) {
     make("p", {}, application.summary),
     calls.map(([, name, node]) => button(`${name} on ${node}`, () => call(name, node))),
     button("Show me", showMe),
-    make("details", {}, make("summary", {}, "Hint"), application.hint),
+    make("details", {}, make("summary", {}, "Hint"), make("p", {}, application.hint)),
     topic && make("a", { href: `#lesson/${topic.lessons?.[0]}` }, `Learn ${topic.title}`),
   ];
 }
