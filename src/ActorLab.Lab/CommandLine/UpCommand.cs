@@ -63,12 +63,13 @@ internal static class UpCommand
         command.AddAll(
         [
             Nodes, run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls,
-            Settings, Hocon, .. AppSwitches.All, .. ProgramSwitches.OfNodes, .. MachineSwitches.All, Background,
+            Settings, Hocon, .. AppSwitches.All, AppSwitches.Messages, .. ProgramSwitches.OfNodes, .. MachineSwitches.All, Background,
         ]);
 
         Option[] ofRoles = [run, Etcd, Record, Tls, Hocon, .. MachineSwitches.All];
+        Option[] notOfPrograms = [.. ofRoles, Store, Settings, .. AppSwitches.All, AppSwitches.Messages];
         command.SetAction(parsed =>
-            ProgramSwitches.Read(parsed, [.. NodeId.Range(parsed.GetRequiredValue(Nodes))], [.. ofRoles, Store, Settings, .. AppSwitches.All])
+            ProgramSwitches.Read(parsed, [.. NodeId.Range(parsed.GetRequiredValue(Nodes))], notOfPrograms)
                 is { } program ? UserUp.Run(Read(parsed, UpOptions.Nothing, parsed.GetRequiredValue(Nodes)), program)
             : RunsBuiltIn(parsed, run) ? Up(parsed, BuiltInRequest(parsed, ofRoles.Except([run, Hocon])))
             : AppSwitches.Read(parsed, parsed.GetRequiredValue(Settings), ofRoles) is { } app ? Up(parsed, app)

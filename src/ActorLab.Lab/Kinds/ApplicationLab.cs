@@ -23,7 +23,10 @@ internal sealed class ApplicationLab : AkkaLab
 
     private ApplicationLab(LabParts parts, AppNodes app, LiveApp users)
         : base(parts, live => new AppFrame(
-            parts.Supervisor, node => new NodeWatch(parts.Supervisor, parts.Nodes, parts.Folder, node), app.Reports, users, live))
+            parts.Supervisor, node => new NodeWatch(parts.Supervisor, parts.Nodes, parts.Folder, node), app.Reports, users, live)
+        {
+            RecordsMessages = app.Application.Request.RecordsMessages,
+        })
     {
         _app = app;
         _users = users;
@@ -53,6 +56,7 @@ internal sealed class ApplicationLab : AkkaLab
         new LogPalette(Parts.Logs).Palette,
         new AppLivePalette(_users, SetUp, Live).Palette,
         .. ActorSystemPalettes(),
+        Live.Messages.Palette,
     ];
 
     public override IReadOnlyList<Palette> Palettes() => _app.Application.IsBuiltIn

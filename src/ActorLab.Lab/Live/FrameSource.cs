@@ -12,6 +12,9 @@ internal abstract class FrameSource
     /// <summary>Whether the nodes record turns, which <see cref="LiveJudge"/> replays.</summary>
     public virtual bool HasTurns => false;
 
+    /// <summary>Whether the nodes record an application's messages, which <see cref="LiveMessages"/> reads.</summary>
+    public bool RecordsMessages { get; init; }
+
     /// <summary>Does one operation of the steady load; null if each scenario describes its own load.</summary>
     public virtual Func<Task<bool>>? OwnLoad => null;
 

@@ -18,6 +18,7 @@ internal sealed class LiveLab : IAsyncDisposable
         Record = lab.Supervisor.Record;
         Inspector = new LabInspector(lab.Supervisor, lab.Survey, lab.Nodes, lab.Faults, lab.Log, _ended.Token);
         Source = sourceFor(this);
+        Messages = new LiveMessages(lab.Survey, lab.Nodes, Source.RecordsMessages);
         Judge = new LiveJudge(lab.Board, lab.Folder, lab.Machines, lab.Supervisor, plan => Describe(plan, lab.Board), _ended.Token)
         {
             HasTurns = Source.HasTurns,
@@ -28,10 +29,12 @@ internal sealed class LiveLab : IAsyncDisposable
         List<NodeWatch> nodes = [.. lab.Supervisor.Names.Select(node => new NodeWatch(lab.Supervisor, lab.Nodes, lab.Folder, node))];
         Stream = new FrameStream(new FrameMaker(nodes, lab.Faults, this).Next, lab.Log);
         lab.Time.Changed += Stream.Wake;
-        _running = Task.WhenAll(Judge.KeepUp(), Stream.Run(_ended.Token));
+        _running = Task.WhenAll(Judge.KeepUp(), Stream.Run(_ended.Token), Messages.KeepReading(_ended.Token));
     }
 
     public LabInspector Inspector { get; }
+
+    public LiveMessages Messages { get; }
 
     public LivePictures Pictures { get; }
 
@@ -66,6 +69,7 @@ internal sealed class LiveLab : IAsyncDisposable
         await _ended.CancelAsync().ConfigureAwait(false);
         await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         Judge.Dispose();
+        Messages.Dispose();
     }
 
     private static WatchedRun Describe(ScenarioPlan plan, ScenarioBoard board)

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
 using Microsoft.AspNetCore.Builder;
@@ -26,6 +27,8 @@ internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, Cancellation
         routes.MapGet(PageAccess.Api + "/frames", Frames);
         routes.MapGet(PageAccess.Api + "/diagram", Diagram);
         routes.MapGet(PageAccess.Api + "/actor", Actor);
+        routes.MapGet(PageAccess.Api + "/messages", Messages);
+        routes.MapGet(PageAccess.Api + "/message-search", SearchMessages);
         routes.MapGroup(PageAccess.Api).AddEndpointFilter(async (call, next) =>
         {
             var result = await next(call).ConfigureAwait(false);
@@ -59,6 +62,7 @@ internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, Cancellation
         scenarios = live.Source.Offers,
         mutants = LiveMutants.All.Select(one => new { one.Name, scenario = one.Scenario.Name, one.Recipe.Mutant.GivesUp }),
         maxRate = SteadyLoads.MaxRate,
+        hasMessages = live.Messages.IsOn,
         onlyWatches = live.Access.OnlyWatches(LabSecurity.BearerOf(context.Request)),
     });
 
@@ -98,6 +102,19 @@ internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, Cancellation
     {
         var details = await live.Source.Inspect(query["scenario"], query["actor"].ToString(), context.RequestAborted).ConfigureAwait(false);
         return Results.Text(FrameJson.Of(details), "application/json");
+    });
+
+    private Task Messages(HttpContext context) => AnswerOneAtATime(context, _inspecting, query =>
+    {
+        int NumberAt(string key) => int.TryParse(query[key], out var number) ? number : 0;
+        var look = new ActorsLook(query["node"] is [{ Length: > 0 } node] ? node : null, NumberAt("actor"), NumberAt("follows"));
+        return Task.FromResult(Results.Text(FrameJson.Of(live.Messages.FrameOf(look)), "application/json"));
+    });
+
+    private Task SearchMessages(HttpContext context) => AnswerOneAtATime(context, _drawing, query =>
+    {
+        var which = Enum.TryParse<WantedSteps>(query["show"], ignoreCase: true, out var named) ? named : WantedSteps.Own;
+        return Task.FromResult(Results.Text(FrameJson.Of(live.Messages.Search(query["words"].ToString(), which)), "application/json"));
     });
 
     private Task Diagram(HttpContext context) => AnswerOneAtATime(context, _drawing, async query =>

@@ -37,6 +37,10 @@ internal static class AppSwitches
     public static Option<bool> FailOnAkkaGaps { get; } =
         Switches.Flag(AppRequest.FailOnAkkaGaps, "Count the known gaps of Akka's resolver as the application's failures");
 
+    /// <summary>Only <c>lab up</c> has it.</summary>
+    public static Option<bool> Messages { get; } =
+        Switches.Flag("--messages", "Record the application's messages, to follow a request in the live page and with message follow");
+
     public static IEnumerable<Option> All => [App, Arg, Env, SeedNodes, Journal, RefuseConnections];
 
     /// <param name="parsed">The command line.</param>
@@ -48,7 +52,7 @@ internal static class AppSwitches
     {
         if (parsed.GetValue(App) is not { Length: > 0 } apps)
         {
-            return All.Append(FailOnAkkaGaps).FirstOrDefault(parsed.IsGiven) is { } stray
+            return All.Concat([FailOnAkkaGaps, Messages]).FirstOrDefault(parsed.IsGiven) is { } stray
                 ? throw new BadInput($"{stray.Name} is for an application: add --app PATH.")
                 : null;
         }
@@ -68,6 +72,7 @@ internal static class AppSwitches
         return RequestFor(apps, parsed, settings) with
         {
             KeepsJournal = parsed.GetRequiredValue(Journal) != Labs,
+            RecordsMessages = parsed.GetValue(Messages),
             RefusesConnections = parsed.GetRequiredValue(RefuseConnections),
         };
     }

@@ -31,6 +31,11 @@ internal static class Inspected
     // The record of messages.
     public static readonly AkkaMember InternalStash = Row("Akka.Persistence", "Eventsourced", "_internalStash", "IStash");
     public static readonly AkkaMember JournalBatch = Row("Akka.Persistence", "Eventsourced", "_journalBatch", "List`1");
+    public static readonly AkkaMember LastStashed = Row("Akka", "Actor.Internal.AbstractStash", "_currentEnvelopeId", "Int32");
+    public static readonly AkkaMember RemoteRecipient = Row(Remoting, "EndpointManager+Send", "Recipient", "RemoteActorRef");
+    public static readonly AkkaMember EndpointPeer = Row(Remoting, "EndpointActor", "RemoteAddress", "Address");
+    public static readonly AkkaMember WriterBuffer = Row(Remoting, "EndpointWriter", "_buffer", "LinkedList`1");
+    public static readonly AkkaMember UrgentBuffer = Row(Remoting, "EndpointWriter", "_prioBuffer", "LinkedList`1");
     public static readonly AkkaMember StreamShells = Row(Streams, $"{Fusing}.ActorGraphInterpreter", "_activeInterpreters", "ISet`1");
     public static readonly AkkaMember StreamLogics = Row(Streams, $"{Fusing}.GraphInterpreterShell", "_logics", "GraphStageLogic[]");
     public static readonly AkkaMember StreamConnections = Row(Streams, $"{Fusing}.GraphInterpreterShell", "_connections", "Connection[]");

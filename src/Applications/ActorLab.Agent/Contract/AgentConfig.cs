@@ -57,6 +57,9 @@ internal sealed record AgentConfig
 
     public bool KeepsJournal { get; init; }
 
+    /// <summary>Whether a real process records its messages.</summary>
+    public bool RecordsMessages { get; init; }
+
     /// <summary>Whether connections to anything outside the lab fail.</summary>
     public bool RefusesConnections { get; init; }
 

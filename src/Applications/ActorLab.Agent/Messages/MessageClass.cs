@@ -12,6 +12,8 @@ internal sealed class MessageClass
     public MessageClass(Type type, IRecordedHost host)
     {
         Type = type;
+        var generic = type.IsGenericType ? type.GetGenericTypeDefinition() : null;
+        Promised = generic == typeof(FutureActorRef<>) || generic == typeof(WatchedPromise<>) ? type.GenericTypeArguments[0] : null;
         IsOfProgram = host.IsOfProgram(type.Assembly);
         IsOfDotNet = !IsOfProgram && type.Namespace?.StartsWith("System", StringComparison.Ordinal) == true;
         if (IsOfProgram || !Exceptions.IsOfAkka(type))
@@ -20,7 +22,6 @@ internal sealed class MessageClass
         }
 
         IsOfAkka = true;
-        Promised = type.IsGenericType && type.GetGenericTypeDefinition() == typeof(FutureActorRef<>) ? type.GenericTypeArguments[0] : null;
         IsRemoteSend = type.FullName == AkkaInternals.RemoteMessage.TypeName;
         IsOfPersistence = type.Namespace == "Akka.Persistence";
         IsOfReplicator = type.Namespace == "Akka.DistributedData";

@@ -57,7 +57,8 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
         }
 
         var receiver = to is ActorRefWithCell local ? _actors.Of(local) : null;
-        if (receiver?.Kind == PlaceKind.Plumbing || (receiver is null && to.GetType().Assembly == typeof(MessageRecorder).Assembly))
+        if (receiver?.Kind == PlaceKind.Plumbing
+            || (receiver is null && to.GetType().Assembly == typeof(MessageRecorder).Assembly && !IsPromise(to)))
         {
             return false;
         }

@@ -130,6 +130,9 @@ internal enum HopEvent
 
     /// <summary>The step's text is a sentence about a fault that the reader has asked for.</summary>
     Noted,
+
+    /// <summary>The record of real processes cannot follow it any further, for the reason in the step's text.</summary>
+    Unseen,
 }
 
 /// <param name="At">In microseconds.</param>

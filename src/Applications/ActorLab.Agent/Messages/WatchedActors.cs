@@ -111,7 +111,7 @@ internal sealed class WatchedActors(IRecordedHost host)
     {
         var cell = reference.Underlying;
         var path = reference.Path;
-        var type = cell.IsTerminated ? null : cell.Props.Type;
+        var type = cell is ActorCell { IsTerminated: true } ? null : cell.Props.Type; // An unstarted cell would take a lock.
         var parent = path.Depth > 2 && cell.Parent is ActorRefWithCell above ? Of(above) : null;
         var kind = KindOf(cell, path, type, parent);
 

@@ -28,6 +28,11 @@ internal static class ProcessEntry
         LabStores.Find = () => node.Stores;
         OutsideConnections.Watch(node.IsOfLab, config.RefusesConnections);
         AkkaInjection.Install();
+        if (config.RecordsMessages)
+        {
+            RecordingProvider.Install(node);
+        }
+
         GenericHostObserver.Install();
         AppDomain.CurrentDomain.AssemblyLoad += (_, load) => Check(node, load.LoadedAssembly);
         ThreadPool.QueueUserWorkItem(_ => AgentPort.Open(node));

@@ -34,6 +34,10 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
 
     public bool KeepsJournal { get; init; }
 
+    /// <summary>Whether real processes record their messages.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool RecordsMessages { get; init; }
+
     /// <summary>Whether connections to anything outside the lab fail. In a simulation none is ever made.</summary>
     public bool RefusesConnections { get; init; }
 
@@ -107,6 +111,7 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
         .. UpgradeFrom is null ? [] : new[] { "--upgrade-from", UpgradeFrom },
         .. FailsOnAkkaGaps ? new[] { FailOnAkkaGaps } : [],
         .. KeepsJournal ? new[] { "--journal", AsConfigured } : [],
+        .. RecordsMessages ? new[] { "--messages" } : [],
         .. RefusesConnections ? new[] { "--refuse-connections" } : [],
         .. UsesPostgres ? new[] { "--store", "postgres" } : [],
         .. SqlFile is null ? [] : new[] { "--sql", SqlFile },

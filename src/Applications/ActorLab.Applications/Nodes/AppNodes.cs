@@ -93,6 +93,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
             Folder = data,
             Schema = _postgres is null ? null : PostgresStore.SchemaOf(config.LabId, ""),
             KeepsJournal = Application.Request.KeepsJournal,
+            RecordsMessages = Application.Request.RecordsMessages,
             RefusesConnections = Application.Request.RefusesConnections,
             SameProgram = Application.NodesLike(node),
             TokenFile = config.TokenFile,

@@ -137,7 +137,7 @@ internal sealed class ActorsState
             case HopEvent.Held or HopEvent.Released when Remote.FindIndex(remote => remote.Hop.Id == hop!.Id) is >= 0 and var place:
                 Remote[place] = Remote[place] with { IsHeld = step.What == HopEvent.Held };
                 break;
-            case HopEvent.Lost:
+            case HopEvent.Lost or HopEvent.Unseen:
                 Land(hop!);
                 if (Change(step.Actor) is { } loser)
                 {

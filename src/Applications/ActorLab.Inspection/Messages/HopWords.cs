@@ -75,6 +75,7 @@ internal static class HopWords
             HopEvent.GaveUp => $"{actor} gives up on {message} after {Span(step.At - hop.At)} without an answer",
             HopEvent.Lost when hop.From == hop.To => $"{message} from {NameOf(hop.From)} is lost: {step.Text}",
             HopEvent.Lost => $"{message} {way} is lost: {step.Text}",
+            HopEvent.Unseen => $"{message} {way} is not followed further: {step.Text}",
             HopEvent.Delayed => $"{message} {way} is delayed by its link",
             HopEvent.Held => $"{message} {way} is held",
             HopEvent.Released => $"{message} {way} is released",

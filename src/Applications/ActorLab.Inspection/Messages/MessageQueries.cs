@@ -12,8 +12,14 @@ namespace ActorLab.Applications;
 /// <param name="Now">That time.</param>
 internal sealed record MessageRecord(IReadOnlyList<MessageStep[]> Stretches, ActorsState State, Func<string, NodeState> LifeOf, long Now)
 {
+    /// <summary>What it cannot see; null if it has every message.</summary>
+    public string? Remark { get; init; }
+
+    public (string Text, Tone Tone) EndingOf(RequestTrail trail) =>
+        new TrailEnding(trail, State, LifeOf, Now) { IsPartial = Remark is not null }.Tell();
+
     public TrailFrame FrameOf(RequestTrail trail, bool withAkka, MessageStep? current) =>
-        TrailDiagram.Of(trail, new TrailEnding(trail, State, LifeOf, Now).Tell(), withAkka, current);
+        TrailDiagram.Of(trail, EndingOf(trail), withAkka, current);
 
     /// <summary>The steps that a reader may want to find, the newest first.</summary>
     /// <param name="words">What its sentence or its message must have; empty for any.</param>
@@ -87,7 +93,7 @@ internal sealed class MessageQueries(Func<CancellationToken, Task<MessageRecord>
         var lines = record.Find(c.TextOrNull("words") ?? "", which).Take((int)c.Integer("lines")).Reverse().ToList();
         if (lines.Count == 0)
         {
-            c.Line("No message matches.", Tone.Dim);
+            c.Line($"No message matches. {record.Remark}".TrimEnd(), Tone.Dim);
             return;
         }
 
@@ -108,7 +114,11 @@ internal sealed class MessageQueries(Func<CancellationToken, Task<MessageRecord>
             step.At == trail.First.At ? "" : HopWords.Span(step.At - trail.First.At), $"{step.Hop!.Id}",
             step.What == HopEvent.Sent && step.Hop.Id != trail.First.Id ? $"{step.Hop.Cause}" : "", HopWords.SentenceOf(step),
         ]));
-        var (ending, tone) = new TrailEnding(trail, record.State, record.LifeOf, record.Now).Tell();
+        var (ending, tone) = record.EndingOf(trail);
         c.Line(ending, tone);
+        if (record.Remark is { } remark)
+        {
+            c.Line(remark, Tone.Dim);
+        }
     }
 }

@@ -186,7 +186,11 @@ internal sealed class RequestTrail
                 HopEvent.Awaited => $"while {holder.Name} was handling it",
                 _ => null,
             };
-            if (loss is not null && holder.Node == node)
+            if (end.Text is { } unread && holder.Node == node && (loss is not null || last.What == HopEvent.Taken))
+            {
+                Add(new MessageStep(end.At, HopEvent.Unseen, holder, hop) { Text = unread }, hop);
+            }
+            else if (loss is not null && holder.Node == node)
             {
                 Add(new MessageStep(end.At, HopEvent.Lost, holder, hop) { Text = $"{node} has ended {loss}" }, hop);
             }

@@ -80,7 +80,7 @@ internal sealed class TrailDiagram
                 _events.Add(happened with { Lane = LaneAt(hop.From), Label = $"lost: {hop.Message.Label}" });
                 break;
             case HopEvent.Stashed or HopEvent.Buffered or HopEvent.Unhandled or HopEvent.Threw or HopEvent.Lost or HopEvent.Held
-                or HopEvent.Released or HopEvent.Delayed or HopEvent.Awaited:
+                or HopEvent.Released or HopEvent.Delayed or HopEvent.Awaited or HopEvent.Unseen:
                 _events.Add(happened with { Label = step.What == HopEvent.Awaited ? "awaits" : $"{step.What}".ToLowerInvariant() });
                 break;
             case HopEvent.GaveUp:

@@ -16,6 +16,9 @@ internal sealed class TrailEnding(RequestTrail trail, ActorsState state, Func<st
     /// <summary>A packet that no fault strikes takes far less.</summary>
     private const long UsualTripMicros = 1_000_000;
 
+    /// <summary>Whether the record may lack messages, as that of real processes does.</summary>
+    public bool IsPartial { get; init; }
+
     public (string Text, Tone Tone) Tell()
     {
         var first = trail.First;
@@ -40,6 +43,7 @@ internal sealed class TrailEnding(RequestTrail trail, ActorsState state, Func<st
         {
             var isOwn = first.Is(HopTraits.Own);
             return stuck.Count > 0 ? (reasons + more, tone)
+                : IsPartial ? ($"It was handled, and so was all that it was seen to cause.{more}", Tone.Good)
                 : (isOwn ? $"It was handled, and so was all that it has caused so far.{more}" : "This is one of Akka's own messages.",
                     Tone.Good);
         }
@@ -47,7 +51,7 @@ internal sealed class TrailEnding(RequestTrail trail, ActorsState state, Func<st
         var lead = trail switch
         {
             { GaveUp: { } end } => $"No answer: the Ask gave up after {Span(end.At - first.At)}.",
-            { HasAskerEnded: true } => $"No answer before {first.From.Node}, which had asked, ended.",
+            { HasAskerEnded: true } => $"No answer {(IsPartial ? "was seen " : "")}before {first.From.Node}, which had asked, ended.",
             _ => "No answer yet.",
         };
         return ($"{lead} {(stuck.Count > 0 ? reasons : WhoHasItLast())}{more}", tone);
@@ -70,7 +74,7 @@ internal sealed class TrailEnding(RequestTrail trail, ActorsState state, Func<st
             HopEvent.Stashed when last.Text is { } until => $"{message} is in the stash of {NameOf(last.Actor)} {until}.",
             HopEvent.Stashed => $"{NameOf(last.Actor)} has stashed {message}, and has not unstashed it.",
             HopEvent.Buffered => $"{message} is buffered in {NameOf(last.Actor)}, because {WhyBuffered(last.Actor)}.",
-            HopEvent.Held => SentenceOf(last),
+            HopEvent.Held or HopEvent.Unseen => SentenceOf(last),
             _ => IsTrouble(last) ? SentenceOf(last) : null,
         };
     }
@@ -100,7 +104,8 @@ internal sealed class TrailEnding(RequestTrail trail, ActorsState state, Func<st
     }
 
     private string WhoHasItLast() => trail.Ends.FirstOrDefault(step => step.Actor.Kind != PlaceKind.Journal) is { } last
-        ? $"The last step was that {NameOf(last.Actor)} handled {LabelOf(last.Hop!)}. Nothing was lost, and no actor has sent an answer "
+        ? IsPartial ? $"The last step that was seen is that {NameOf(last.Actor)} handled {LabelOf(last.Hop!)}. The reason is not known."
+        : $"The last step was that {NameOf(last.Actor)} handled {LabelOf(last.Hop!)}. Nothing was lost, and no actor has sent an answer "
             + "to the Ask. The record does not show why."
         : "The reason is not known.";
 

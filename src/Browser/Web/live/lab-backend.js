@@ -6,7 +6,7 @@ import { Traffic } from "./traffic.js";
 
 /**
  * @typedef {{scenarios: {name: string, summary: string, firstCommand: string}[], maxRate?: number, onlyWatches?: boolean,
- *   mutants: {name: string, scenario: string, givesUp: string}[]}} Offers What this link may start.
+ *   hasMessages?: boolean, mutants: {name: string, scenario: string, givesUp: string}[]}} Offers What this link may start.
  */
 
 const SILENCE_MS = 4000;
@@ -20,7 +20,10 @@ export class LabBackend extends Backend {
   traffic = new Traffic();
   /** Whether the Akka cluster under the algorithms is shown. */
   showsAkka = false;
+  hasAkkasMessages = false;
   #wanted = sessionStorage.getItem("scenario");
+  /** @type {import("../run/frames.js").ActorsFrame | undefined} The lab makes it for each page, since each looks at something else. */
+  #actors;
 
   /** @param {string} name Of the scenario to show whenever it runs. */
   choose(name) {
@@ -84,6 +87,25 @@ export class LabBackend extends Backend {
     return (await this.#get("diagram", { property, at: String(at ?? "") }, signal)).text();
   }
 
+  /** @type {Backend["lookAtActors"]} */
+  async lookAtActors(look) {
+    this.actorsLook = look;
+    await this.#readActors().catch(console.debug);
+    if (this.frame) this.#show(this.frame);
+  }
+
+  /** @type {Backend["searchRecord"]} */
+  async searchRecord(words, show) {
+    return (await this.#get("message-search", { words, show })).json();
+  }
+
+  async #readActors() {
+    const look = this.actorsLook;
+    const { node = "", actor = 0, follows = 0 } = look ?? {};
+    const actors = look && await (await this.#get("messages", { node, actor: String(actor), follows: String(follows) })).json();
+    if (look === this.actorsLook) this.#actors = actors;
+  }
+
   async diagramPage() {
     return (await ask("diagram.html")).text();
   }
@@ -97,6 +119,8 @@ export class LabBackend extends Backend {
   async #read(lose) {
     await signIn();
     this.offers = await (await ask("api/offers")).json();
+    this.canChangeLook = Boolean(this.offers.hasMessages);
+    if (!this.frame || !this.canChangeLook) this.actorsLook = this.canChangeLook ? {} : undefined;
     this.palettes = this.offers.onlyWatches ? [] : (await (await ask("api/pbm/definitions")).json()).palettes;
     const reading = new AbortController();
     const { showsAkka } = this;
@@ -107,6 +131,7 @@ export class LabBackend extends Backend {
         silence = setTimeout(lose, SILENCE_MS, "The lab is not answering. This is the last that it sent.");
         this.isConnected = true;
         const frame = JSON.parse(lines[lines.length - 1]);
+        await this.#readActors();
         this.#show(frame.isApplication || this.showsAkka ? frame : { ...frame, akka: undefined });
         if (showsAkka !== this.showsAkka) return true;
       }
@@ -122,6 +147,7 @@ export class LabBackend extends Backend {
     const scenario = frame.scenarios.find(({ name }) => name === this.#wanted) ?? frame.scenarios.at(0);
     if (scenario?.name !== this.scenario?.name) this.traffic = new Traffic();
     this.firstCommand = this.offers.scenarios.find(({ name }) => name === scenario?.name)?.firstCommand ?? "";
-    this.publish(frame, scenario, scenario?.time ?? this.traffic.add(scenario?.parts ?? [], frame.millis));
+    const shown = frame.akka && this.canChangeLook ? { ...frame, akka: { ...frame.akka, actors: this.#actors } } : frame;
+    this.publish(shown, scenario, scenario?.time ?? this.traffic.add(scenario?.parts ?? [], frame.millis));
   }
 }

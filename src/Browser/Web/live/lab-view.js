@@ -21,6 +21,7 @@ const HELP = [
 function hintOf({ frame, scenario, offers, traffic }) {
   const timers = frame?.isProgram ? " Only messages wait: the programs' own timers cannot be slowed." : "";
   if (scenario?.time) return `Click a message to ${offers.onlyWatches ? "read" : "read, deliver, drop or duplicate"} it.${timers}`;
+  if (frame?.akka?.actors) return frame.akka.actors.trail ? "" : "Click a message to follow its request, or an actor to read its fields.";
   if (frame?.isApplication) return offers.onlyWatches ? "" : "Click a node or a shard. Drag a line between nodes to partition them.";
   const how = offers.onlyWatches ? "" : "Click an actor. Drag a line between nodes to partition them.";
   return `${how} ${scenario?.traits?.messages.length === 0 ? "Akka's own messages are not drawn." : traffic.sentence}${timers}`;

@@ -29,7 +29,8 @@ export function openRecordSearch(backend) {
   let show = "own";
   let searches = 0;
   let timer = 0;
-  const tabs = Object.entries(KINDS).map(([kind, label]) => button(label, () => {
+  const kinds = Object.entries(KINDS).filter(([kind]) => kind !== "akka" || backend.hasAkkasMessages);
+  const tabs = kinds.map(([kind, label]) => button(label, () => {
     show = kind;
     search();
   }, { "data-kind": kind }));

@@ -37,6 +37,11 @@ internal sealed class ActorSystems(NodeAgent node)
                 Bootstrap = BootstrapOverrides.Find(hocon, node.Config, AkkaSettings.SetupsOf(settings));
                 ClusterOverrides.Apply(hocon, OfNode is null ? node.Config : ForRejoining(node.Config), system, Bootstrap);
                 SettingOverrides.Say("actor telemetry", "on, to see entities start and stop");
+                if (node.Messages is not null)
+                {
+                    WatchedMailbox.Install(hocon);
+                }
+
                 OfNode = settings;
             }
             else

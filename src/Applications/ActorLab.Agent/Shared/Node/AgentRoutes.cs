@@ -38,6 +38,8 @@ internal sealed class AgentRoutes(NodeAgent node)
                 (200, await _guesses.Send(_operations.Here(trial.Limit), trial).ConfigureAwait(false)),
             ("GET", ["ready"]) => (200, node.IsReady),
             ("GET", ["has-host"]) => (200, node.Services is not null),
+            ("GET", ["messages"]) when node.Messages is { } messages && long.TryParse(query("incarnation"), out var incarnation)
+                && long.TryParse(query("read"), out var read) => (200, messages.StepsAfter(incarnation, read)),
             _ when node.System is null => Refusal(503, $"{node.Config.Node} is starting."),
             ("GET", ["status"]) => (200, node.Status()),
             ("GET", ["links"]) => (200, links.Select(link => link.Status())),

@@ -10,7 +10,7 @@ namespace ActorLab.Agent;
 /// Akka's cluster provider, and the agent's way in. Every actor system creates its provider after it has its settings, and before it
 /// listens or starts an actor, whether Akka.Hosting builds it or <c>ActorSystem.Create</c>.
 /// </summary>
-internal sealed class LabProvider(string systemName, Settings settings, EventStream eventStream)
+internal class LabProvider(string systemName, Settings settings, EventStream eventStream)
     : GuardedClusterProvider(
         systemName, NodeAgent.Current.Systems.Configure(systemName, settings, ProviderSelection.Cluster.Instance), eventStream)
 {

@@ -54,6 +54,9 @@ internal abstract class NodeAgent
 
     public SystemWatch Watch { get; }
 
+    /// <summary>Null unless this is a real process that records its messages.</summary>
+    public ProcessMessages? Messages { get; set; }
+
     public long FaultsVersion { get; private set; } = -1;
 
     /// <summary>Null until the program has created it.</summary>
