@@ -42,6 +42,9 @@ internal sealed class RecordedThread
     /// <summary>What it has last given to an Ask. If that refuses it, Akka tells it to the dead letters.</summary>
     public object? LastAnswer { get; set; }
 
+    /// <summary>Whether the scheduler is delivering a message, and does not wrap it as Akka's own scheduler does.</summary>
+    public bool IsInTimer { get; set; }
+
     /// <summary>Counts all that it has told.</summary>
     public int Told { get; set; }
 

@@ -163,6 +163,10 @@ internal sealed partial class MessageRecorder
             actor.Handler = default;
             WriteWithState(actor.HasStarted ? HopEvent.Restarted : HopEvent.Started, actor, null, null, instance);
         }
+        else if (actor.Kind == PlaceKind.Shard)
+        {
+            Write(HopEvent.Started, actor.Place, null);
+        }
 
         actor.HasStarted = true;
     }

@@ -199,8 +199,8 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
         WatchedActor? teller, IActorRef to, WatchedActor? receiver, object message, MessageClass outer, object content, IActorRef? sender)
     {
         var kind = content == message ? outer : ClassOf(content);
-        var isTimer = teller is null && outer.IsTimer;
-        if (isTimer && !kind.IsOfProgram && receiver?.Kind != PlaceKind.Own)
+        var isTimer = teller is null && receiver is not null && (outer.IsTimer || host.Thread.IsInTimer);
+        if (isTimer && !kind.IsOfProgram && !kind.IsOfDotNet && receiver!.Kind != PlaceKind.Own)
         {
             return null;
         }

@@ -51,7 +51,7 @@ internal static class HopWords
     {
         var actor = NameOf(step.Actor);
         var message = LabelOf(hop);
-        var origin = hop.Is(HopTraits.Timer) ? "its timer" : hop.From.Node == step.Actor.Node ? hop.From.Name : NameOf(hop.From);
+        var origin = hop.Is(HopTraits.Timer) ? "a timer" : hop.From.Node == step.Actor.Node ? hop.From.Name : NameOf(hop.From);
         var way = $"from {NameOf(hop.From)} to {NameOf(hop.To)}";
         return step.What switch
         {

@@ -27,11 +27,11 @@ internal sealed class LoopScheduler(Config config, ILoggingAdapter log) : Schedu
 
     protected override void InternalScheduleTellOnce(
         TimeSpan delay, ICanTell receiver, object message, IActorRef sender, ICancelable cancelable) =>
-        InternalScheduleOnce(delay, () => receiver.Tell(message, sender), cancelable);
+        InternalScheduleOnce(delay, () => Tell(receiver, message, sender), cancelable);
 
     protected override void InternalScheduleTellRepeatedly(
         TimeSpan initialDelay, TimeSpan interval, ICanTell receiver, object message, IActorRef sender, ICancelable cancelable) =>
-        InternalScheduleRepeatedly(initialDelay, interval, () => receiver.Tell(message, sender), cancelable);
+        InternalScheduleRepeatedly(initialDelay, interval, () => Tell(receiver, message, sender), cancelable);
 
     protected override void InternalScheduleOnce(TimeSpan delay, IRunnable action, ICancelable cancelable) =>
         InternalScheduleOnce(delay, action.Run, cancelable);
@@ -45,6 +45,19 @@ internal sealed class LoopScheduler(Config config, ILoggingAdapter log) : Schedu
 
     protected override void InternalScheduleRepeatedly(TimeSpan initialDelay, TimeSpan interval, Action action, ICancelable cancelable) =>
         Arm(initialDelay, new Scheduled(this, action, interval, cancelable));
+
+    private void Tell(ICanTell receiver, object message, IActorRef sender)
+    {
+        _loop.Recorded.IsInTimer = true;
+        try
+        {
+            receiver.Tell(message, sender);
+        }
+        finally
+        {
+            _loop.Recorded.IsInTimer = false;
+        }
+    }
 
     private void Arm(TimeSpan delay, Scheduled scheduled)
     {
