@@ -9,7 +9,7 @@ await shows(page, ".clock", "50.0 s");
 await page.screenshot({ path: fileURLToPath(new URL("../../pictures/akka.png", import.meta.url)) });
 
 await page.goto(`${address}#akka/paxos-actors`);
-await page.click("program-stage .flight:has-text('held:') >> nth=0", { timeout: 120_000 });
+await page.click("program-stage [data-message=held] >> nth=0", { timeout: 120_000 });
 await page.click("button:text-is('Release')");
 await shows(page, "run-caption", "handles");
 await page.screenshot({ path: fileURLToPath(new URL("../../pictures/messages.png", import.meta.url)) });

@@ -119,8 +119,8 @@ internal sealed class ClusterEngine(
         switch (move)
         {
             case "next-message":
-                var trouble = Run.Cursor.Next(look ?? new()) || Run.Now.Ending is not null ? null : "No message came within 30 seconds.";
-                return ClusterFrames.Of(Run, look) with { Trouble = trouble };
+                Run.Cursor.Next(look ?? new());
+                break;
             case "previous-message":
                 Run.Cursor.Previous(look ?? new());
                 break;

@@ -24,6 +24,12 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
         Assert.Equal(unwatched, await HashOfRun(records: true, steps: 12));
         Assert.Contains("Deposit", await Reply(page, "message list Deposit"));
 
+        // The publication that n3 misses is the same object that n1's subscriber gets.
+        await Go(page, 25);
+        var troubles = await Reply(page, "message list TicketIssued --show troubles");
+        Assert.Contains("n3 is down", troubles);
+        Assert.DoesNotContain("to display", troubles);
+
         async Task<string> HashOfRun(bool records, int steps)
         {
             await page.AskEngine($$"""
@@ -114,10 +120,11 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open("#akka/paxos-actors");
-        await page.ClickAsync("program-stage .flight:has-text('held:') >> nth=0");
+        await page.ClickAsync("program-stage [data-message=held] >> nth=0");
         await page.Press("Release");
         await page.Shows("run-caption", "handles “Prepare 1”");
         await page.Shows(".editor .ran");
+        await page.Press("Code");
         await page.IsLegible();
         await page.IsAccessible();
 
@@ -135,12 +142,13 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open("#akka/paxos-actors");
-        await page.Shows("program-stage .flight:has-text('held:')");
+        await page.Shows("program-stage [data-message=held]");
         await page.EvaluateAsync("document.querySelector('akka-player').backend.pause()");
         await page.AskEngine("""{"do": "open", "saved": {"setup": {"name": "akka", "values": {"rate": 0}}}}""");
         await Go(page, 10);
         Assert.Contains("within a node", await Reply(page, "message drop --from n1 --to n1"));
         Assert.Contains("No such message is held", await Reply(page, "message release Prepare"));
+        Assert.Contains("The record has no Heartbeat", await Reply(page, "message drop Heartbeat"));
 
         await Reply(page, "message hold Prepare --to n2");
         await Reply(page, "message drop Prepare --to n3");
@@ -175,7 +183,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
         foreach (var classic in classics)
         {
             var page = await site.Open($"#akka/{classic!["name"]}");
-            await page.Shows("program-stage .flight:has-text('held:')");
+            await page.Shows("program-stage [data-message=held]");
             await page.Shows("run-verdict:not(.broken)");
             await page.Press("Show me");
             await page.Shows("run-verdict.broken");

@@ -178,10 +178,10 @@ public sealed class OwnActorsSpecs
 
         await page.GoToSecond(14);
         await page.Type("node kill n2");
-        await page.Shows("[data-node=n2].down");
+        await page.Shows("[data-node=n2] > .top .down");
         var fresh = await site.Open(await page.Link());
         await fresh.ClickAsync("akka-settings .primary");
-        await fresh.Shows("[data-node=n2].down");
+        await fresh.Shows("[data-node=n2] > .top .down");
         Assert.Equal(await page.TraceHash(), await fresh.TraceHash());
         Assert.Empty(site.Errors);
     }

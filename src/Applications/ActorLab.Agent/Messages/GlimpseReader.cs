@@ -40,7 +40,7 @@ internal sealed class GlimpseReader
         // A class of the program's may override Message.
         var text = IsOfFramework(cause.GetType()) ? cause.Message : MessageOf(cause);
         var line = text?.Split('\n')[0].TrimEnd('.', '\r') ?? "";
-        return line == "" ? cause.GetType().Name : $"{cause.GetType().Name}: {Shorten(line, 3 * MaxLetters)}";
+        return line == "" ? cause.GetType().Name : $"{cause.GetType().Name}: {Shorten(line, 5 * MaxLetters)}";
     }
 
     public Glimpse Of(object value) => Copy(value, MaxDepth) switch

@@ -113,9 +113,9 @@ internal sealed partial class MessageRecorder
         {
             actor.Outcome = (HopEvent.Unhandled, null);
         }
-        else if (published is AllDeadLetters { Message: { } message })
+        else if (published is AllDeadLetters { Message: { } message } letter)
         {
-            NoticeDeadLetter(thread, ContentOf(message));
+            NoticeDeadLetter(thread, ContentOf(message), letter.Recipient);
         }
         else if (published is LogEvent { Cause: { } cause })
         {
@@ -292,9 +292,10 @@ internal sealed partial class MessageRecorder
     }
 
     /// <summary>A message that a living actor has had no room for.</summary>
-    private void NoticeDeadLetter(RecordedThread thread, object content)
+    private void NoticeDeadLetter(RecordedThread thread, object content, IActorRef? recipient)
     {
-        if (thread.Last is { } last && last.Content == content && last.Receiver.Waiting.Remove(last))
+        if (thread.Last is { } last && last.Content == content && ReferenceEquals(last.Receiver.Self, recipient)
+            && last.Receiver.Waiting.Remove(last))
         {
             Write(HopEvent.Lost, last.Receiver.Place, last.Hop, $"the mailbox of {last.Receiver.Place.Name} did not take it");
         }

@@ -211,7 +211,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
         var isRemote = to is IInternalActorRef { IsLocal: false };
         var isOwn = kind.IsOfProgram || teller?.Kind == PlaceKind.Own || receiver?.Kind == PlaceKind.Own || earlier is not null
             || question?.Hop.Is(HopTraits.Own) == true
-            || (teller is null && (kind.IsOfDotNet || (kind.IsOfReplicator && asker is not null)));
+            || (teller is null && ((kind.IsOfDotNet && !IsPromise(to)) || (kind.IsOfReplicator && asker is not null)));
         var traits = (isOwn ? HopTraits.Own : 0) | (isRemote ? HopTraits.Remote : 0) | (isTimer ? HopTraits.Timer : 0)
             | (earlier is null ? 0 : HopTraits.HandedOn) | (asker is null ? 0 : HopTraits.Question);
 

@@ -100,6 +100,7 @@ internal sealed class WatchedActors(IRecordedHost host)
             PlaceKind.Shard => $"shard {name}",
             PlaceKind.Journal => Inherits(type, "SnapshotStore") ? "snapshots" : "journal",
             PlaceKind.Stream => "stream",
+            PlaceKind.Router when name.StartsWith('$') => $"router {name}",
             _ when name.StartsWith('$') && type is not null => $"{ObjectText.NameOf(type)} {name}",
             _ when type?.Name == "DistributedPubSubMediator" => "mediator",
             _ when type?.Name.EndsWith("ShardCoordinator", StringComparison.Ordinal) == true => "coordinator",

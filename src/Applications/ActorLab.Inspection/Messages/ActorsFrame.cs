@@ -84,7 +84,11 @@ internal enum HopStanding
 /// <param name="Order">How many of the shown hops have led to it.</param>
 /// <param name="Moves">What the reader can do to it.</param>
 internal sealed record ShownHop(
-    int Id, string From, string To, string Label, string Text, HopStanding Standing, int Order, MessageMove[] Moves);
+    int Id, string From, string To, string Label, string Text, HopStanding Standing, int Order, MessageMove[] Moves)
+{
+    /// <summary>Of one that is between nodes: its sender and its receiver, as a sentence.</summary>
+    public string? Way { get; init; }
+}
 
 /// <param name="Label">For its button.</param>
 /// <param name="Line">A console command.</param>

@@ -42,7 +42,8 @@ internal sealed class ActorsScene(ActorsState state, IReadOnlyList<MessageStep> 
         }
 
         IEnumerable<ActorPlace> inPlay = Current is null && Trail is null ? [] : hops.SelectMany(hop => new[] { hop.From, TargetOf(hop) });
-        var folding = new ActorFolding(state, look, Current is null ? inPlay : inPlay.Append(Current.Actor), now);
+        var hasActor = Current is { What: not HopEvent.Noted };
+        var folding = new ActorFolding(state, look, hasActor ? inPlay.Append(Current!.Actor) : inPlay, now);
         var orders = new Dictionary<int, int>();
         var drawn = hops.UnionBy(remote.Select(flight => flight.Hop), hop => hop.Id).OrderBy(hop => hop.Id).ToList();
         var arrows = drawn.Select(Shown).ToList();
@@ -75,7 +76,10 @@ internal sealed class ActorsScene(ActorsState state, IReadOnlyList<MessageStep> 
             return new ShownHop(
                 hop.Id, folding.AddressOf(hop.From), folding.AddressOf(TargetOf(hop)),
                 isTold ? (hop.Is(HopTraits.Timer) ? "timer: " : "") + hop.Message.Label : "", hop.Message.Text, standing, orders[hop.Id],
-                flight is not null && TakesMoves ? MessageMoves.Of(flight, state) : []);
+                flight is not null && TakesMoves ? MessageMoves.Of(flight, state) : [])
+            {
+                Way = flight is null ? null : $"From {HopWords.NameOf(hop.From)} to {HopWords.NameOf(hop.To)}.",
+            };
         }
     }
 

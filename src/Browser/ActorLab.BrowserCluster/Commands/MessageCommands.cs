@@ -60,6 +60,8 @@ internal sealed class MessageCommands(ClusterMoment now, Func<LiveCluster> reach
             .Take(c.Flag("all") ? int.MaxValue : (int)c.Integer("count")),
     ];
 
+    private static bool IsOwn(Hop? hop, string type) => hop?.Is(HopTraits.Own) == true && new HopPattern(type, null, null).Matches(hop);
+
     private static void Note(LiveCluster cluster, CommandContext c, string clause)
     {
         var recorder = cluster.Messages.Recorder;
@@ -84,6 +86,10 @@ internal sealed class MessageCommands(ClusterMoment now, Func<LiveCluster> reach
             var which = left switch { null => $"Each {what}", 1 => $"The next {what}", _ => $"The next {left} times, a {what}" };
             faults.Await(pattern, left, strike);
             Note(cluster, c, $"{which}{(way == "" ? " between nodes" : way)} will be {word}");
+            if (pattern.Type is { } type && !now.Record.Stretches.SelectMany(steps => steps).Any(step => IsOwn(step.Hop, type)))
+            {
+                c.Line($"The record has no {type} of the program's so far. Akka's own messages are never {word} this way.", Tone.Warn);
+            }
         }
 
         foreach (var hop in chosen)

@@ -10,10 +10,13 @@ namespace ActorLab.BrowserCluster;
 /// </summary>
 internal sealed class MessageCursor(ClusterRun run)
 {
-    private const long MaxWaitMicros = 30_000_000;
+    private const long MaxWaitMicros = 30_000_000, MaxWaitWhileHeldMicros = 2_000_000;
     private const int MaxRecentSteps = 3_000, MaxLines = 200;
 
     private (ClusterMoment Moment, int Place)? _chosen;
+
+    /// <summary>The moment at which <see cref="Next"/> has last stopped waiting, and its caption.</summary>
+    private (ClusterMoment Moment, string Caption)? _silence;
 
     /// <summary>The request that was last followed, with the hop that was asked for and the last moment that it has read.</summary>
     private (RequestTrail Trail, int Hop, ClusterMoment UpTo)? _followed;
@@ -43,27 +46,30 @@ internal sealed class MessageCursor(ClusterRun run)
     /// <summary>
     /// Goes to the next step of the request that is followed, or of the open actor, or else to the next one of the program.
     /// </summary>
-    /// <returns>False if none came in time.</returns>
-    public bool Next(ActorsLook look)
+    public void Next(ActorsLook look)
     {
         var ahead = StepsFromHere(forward: true).Where(found => HopWords.IsHalt(found.Step));
         if (Show(ahead.FirstOrDefault(found => IsWanted(found.Step, look)).Position) || Show(ahead.FirstOrDefault().Position))
         {
-            return true;
+            return;
         }
 
         run.GoTo(int.MaxValue);
-        var limit = run.Now.Time + MaxWaitMicros;
+        var isHolding = run.Now.Messages.After?.Remote.Exists(remote => remote.IsHeld) == true;
+        var wait = isHolding ? MaxWaitWhileHeldMicros : MaxWaitMicros;
+        var limit = run.Now.Time + wait;
         while (run.Now is { Ending: null } && run.Now.Time < limit)
         {
             run.Take(TimedMove.Of(run.Now.Time, StepCommand.LineOf(1)));
             if (Array.FindIndex(run.Now.Messages.Steps, HopWords.IsHalt) is >= 0 and var first)
             {
-                return Show((run.Now, first));
+                Show((run.Now, first));
+                return;
             }
         }
 
-        return false;
+        var advice = isHolding ? " Click a held one to release it or to drop it." : "";
+        _silence = run.Now.Ending is null ? (run.Now, $"No message came within {HopWords.Span(wait)}.{advice}") : null;
     }
 
     public void Previous(ActorsLook look)
@@ -145,8 +151,11 @@ internal sealed class MessageCursor(ClusterRun run)
 
         var trail = TrailOf(look);
         var scene = new ActorsScene(state, RecentSteps(steps, time), time) { Current = Current, Trail = trail, TakesMoves = true };
-        return scene.ToFrame(look) with
+        var frame = scene.ToFrame(look);
+        return frame with
         {
+            Caption = _silence?.Moment == now ? _silence.Value.Caption : frame.Caption,
+            IsStep = frame.IsStep || _silence?.Moment == now,
             Trail = trail is null ? null : run.Branch[^1].Record.FrameOf(trail, look.WithAkka, Current),
             Remark = remark,
         };

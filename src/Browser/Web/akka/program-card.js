@@ -18,9 +18,9 @@ const COLOURS = new Map(Object.entries({ blue: "blue", red: "pink", pink: "pink"
 function paintOf({ kind, behaviour, event, hasStopped, fields = [] }) {
   if (kind !== "own" || hasStopped) return "dim";
   if (event?.ink === "bad") return "bad filled";
-  const colour = fields.map(field => COLOURS.get(field.text)).find(Boolean);
+  const colour = fields.map(field => COLOURS.get(field.text.replace(/^\[(\w+)\]$/, "$1"))).find(Boolean);
   if (colour) return `${colour} filled`;
-  if (!behaviour && fields.some(field => field.text === "none")) return "plain";
+  if (!behaviour && (fields[0]?.text.startsWith("[") || fields.some(field => field.text === "none"))) return "plain";
   return `${behaviour ? inkOf([...behaviour].reduce((sum, letter) => sum + letter.charCodeAt(0), 0)) : "blue"} filled`;
 }
 
@@ -45,7 +45,7 @@ function bodyOf({ kind, name, fields = [], folded, stages }) {
   if (kind === "nowhere") return make("span", { class: "body" }, name);
   if (kind === "shard") return make("span", { class: "body" }, name, folded > 0 && make("b", {}, `${number(folded)} ${folded === 1 ? "entity" : "entities"}`));
   const face = fields[0]?.text ?? "";
-  return make("span", { class: "body" }, face.length <= MAX_FACE && face !== "none" && make("b", {}, face));
+  return make("span", { class: "body" }, face.length <= MAX_FACE && face !== "none" && face !== "[]" && make("b", {}, face));
 }
 
 /** @param {ShownActor} actor */

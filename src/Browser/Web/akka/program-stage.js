@@ -24,10 +24,10 @@ const BETWEEN_HOPS_MS = 190;
 /** @type {Record<ShownHop["standing"], {ink: string, rest: number}>} The rest is how far along its way a message stays. */
 const LOOKS = {
   delivered: { ink: "dim", rest: 0.55 }, current: { ink: "blue", rest: 0.6 }, inFlight: { ink: "teal", rest: 0.4 },
-  held: { ink: "warn", rest: 0.4 }, lost: { ink: "bad lost", rest: 0.5 },
+  held: { ink: "warn", rest: 0.6 }, lost: { ink: "bad lost", rest: 0.5 },
 };
-/** @type {Partial<Record<ShownHop["standing"], string>>} */
-const PREFIXES = { held: "held: " };
+/** @type {(hop: ShownHop) => string} Held messages are often alike but for their receivers. */
+const labelOf = ({ standing, to, label }) => standing === "held" ? `to ${to.split("/")[0]}: ${label}` : label;
 
 export class ProgramStage extends HTMLElement {
   /** Whether a click on a partition ends it. */
@@ -181,8 +181,8 @@ export class ProgramStage extends HTMLElement {
     // Those that the reader can act on come first, so they get room for their labels.
     return [...hops].sort((one, other) => Number(one.standing === "delivered") - Number(other.standing === "delivered")).map(hop => {
       const left = Math.max(-HOP_MS, this.#departures.get(hop.id) ?? 0);
-      const message = { key: { from: hop.from }, to: hop.to, name: hop.standing, label: hop.label && `${PREFIXES[hop.standing] ?? ""}${hop.label}`, isLie: false };
-      const played = { ...LOOKS[hop.standing], title: hop.text, insists: hop.standing !== "delivered" };
+      const message = { key: { from: hop.from }, to: hop.to, name: hop.standing, label: labelOf(hop), isLie: false };
+      const played = { ...LOOKS[hop.standing], title: hop.standing === "held" ? `held: ${hop.text}` : hop.text, insists: hop.standing !== "delivered" };
       return { id: hop.id, left, due: left + HOP_MS, message, played };
     });
   }

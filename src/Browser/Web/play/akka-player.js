@@ -31,6 +31,9 @@ const HOW = "Click a node or a shard. Drag a line between nodes to partition the
 const FINISHING_STEP_MICROS = 2e6;
 const MAX_FINISHING_STEPS = 90;
 
+/** @type {(run: import("./types.js").Saved | undefined, pattern: RegExp) => boolean} */
+const hasMove = (run, pattern) => Boolean(run?.branches?.some(moves => moves.some(move => pattern.test(move))));
+
 export class AkkaPlayer extends HTMLElement {
   bar = make("div", { class: "bar" });
   #title = make("b");
@@ -128,7 +131,7 @@ export class AkkaPlayer extends HTMLElement {
     const hasForeignSettings = saved.setup.hocon !== undefined && !isTrusted;
     const needsCompiler = Boolean(edits || application || !work.hasOriginals);
     this.#application = application;
-    this.backend.actorsLook = needsCompiler ? {} : undefined;
+    this.backend.actorsLook = needsCompiler || hasMove(run, / message /) ? {} : undefined;
     this.#next = run;
     this.#hasBroughtRun = run === saved && Boolean(codeKey);
     this.#code.setWork(work, drop?.name);
@@ -229,7 +232,8 @@ export class AkkaPlayer extends HTMLElement {
   #show({ about, play, akka }) {
     const hasCluster = !isStandalone(akka);
     if (hasCluster !== this.#hasCluster) this.#showCluster(hasCluster);
-    for (const part of [this.#ofCluster.how, this.#ofCluster.nextEvent]) part.hidden = !hasCluster || Boolean(akka?.actors);
+    this.#ofCluster.how.hidden = !hasCluster || Boolean(akka?.actors);
+    this.#ofCluster.nextEvent.hidden = this.#ofCluster.how.hidden || !hasMove(play?.saved, / /); // Until a command, there is nothing to wait for.
     say(this.#ending, play?.ending);
     this.#ending.classList.toggle("bad", !isNormalEnd(play?.ending ?? ""));
     if (play?.saved.branches?.length !== this.#next?.branches?.length) this.#unfinished = undefined;

@@ -102,7 +102,7 @@
  *   fields?: FieldFrame[], behaviour?: string, event?: FieldFrame, mailbox?: QueueFrame, stash?: QueueFrame, stages?: StreamStage[],
  *   folded: number, hasStopped: boolean, isAside: boolean}} ShownActor
  * @typedef {{id: number, from: string, to: string, label: string, text: string,
- *   standing: "delivered" | "current" | "inFlight" | "held" | "lost", order: number, moves: MessageMove[]}} ShownHop
+ *   standing: "delivered" | "current" | "inFlight" | "held" | "lost", order: number, moves: MessageMove[], way?: string}} ShownHop
  * @typedef {{label: string, line: string}} MessageMove
  * @typedef {{title: string, ending: string, tone: "plain" | "good" | "bad" | "warn" | "dim" | "strong", lanes: TrailLane[],
  *   events: TrailEvent[], current?: number}} TrailFrame

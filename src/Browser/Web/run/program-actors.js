@@ -60,7 +60,7 @@ export class ProgramActors extends HTMLElement {
     const follow = () => this.#look({ follows: id, actor: undefined });
     backend.pause();
     if (!hop?.moves.length) return follow();
-    openMenu(pill, hop.label, "", make("p", {}, make("code", {}, hop.text)), make("div", { class: "buttons" },
+    openMenu(pill, hop.label, "", make("p", {}, hop.way), make("p", {}, make("code", {}, hop.text)), make("div", { class: "buttons" },
       hop.moves.map(move => closingButton(move.label, () => makeMove(backend, move))), closingButton("Follow", follow)));
   }
 

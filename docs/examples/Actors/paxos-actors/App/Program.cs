@@ -116,16 +116,16 @@ public sealed class Acceptor : ReceivePersistentActor
 /// <summary>Learns that a value is chosen when a majority has accepted it in the same ballot.</summary>
 public sealed class Learner : ReceiveActor
 {
+    private readonly HashSet<string> _chosen = [];
     private readonly HashSet<Accepted> _votes = [];
-    private string? _chosen;
 
     public Learner() => Receive<Accepted>(accepted =>
     {
         _votes.Add(accepted);
         if (_votes.Count(vote => vote.Ballot == accepted.Ballot) == Node.Majority)
         {
-            _chosen ??= accepted.Value;
-            Context.System.EventStream.Publish(("always", "only one value is chosen", accepted.Value == _chosen));
+            _chosen.Add(accepted.Value);
+            Context.System.EventStream.Publish(("always", "only one value is chosen", _chosen.Count == 1));
         }
     });
 }
