@@ -38,7 +38,7 @@ internal sealed class Glimpse(string type, string[]? names, object?[] values)
     public static Glimpse Worded(string type, string label, string text) => new(type, [], []) { Label = label, Text = text };
 
     /// <summary>The same after a verb, such as <c>persist</c>.</summary>
-    public Glimpse After(string verb) => new($"{verb} {type}".Trim(), names, values) { Count = Count };
+    public Glimpse After(string verb) => new(type == "" ? verb : $"{verb} {type}", names, values) { Count = Count };
 
     private static string Brief(object? value) => value switch
     {

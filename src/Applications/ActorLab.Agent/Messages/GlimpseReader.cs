@@ -43,7 +43,9 @@ internal sealed class GlimpseReader
         return line == "" ? cause.GetType().Name : $"{cause.GetType().Name}: {Shorten(line, 5 * MaxLetters)}";
     }
 
-    public Glimpse Of(object value) => Copy(value, MaxDepth) switch
+    /// <param name="value">A message or an actor.</param>
+    /// <param name="isBrief">Whether the objects in its fields are only named.</param>
+    public Glimpse Of(object value, bool isBrief = false) => Copy(value, isBrief ? 1 : MaxDepth) switch
     {
         Glimpse glimpse => glimpse,
         var plain => new Glimpse("", Unnamed, [plain]),
@@ -70,7 +72,7 @@ internal sealed class GlimpseReader
             && type.Namespace is "System.Collections.Generic" or "System.Collections.Immutable" or "System.Collections.Concurrent";
         if (type.IsArray || (isCollection && type.GetProperty("Count") is not null))
         {
-            return new Reading(Form.Items, name) { Count = type.GetProperty("Count") };
+            return new Reading(Form.Items, name) { Count = CounterOf(type) };
         }
 
         if (isOfDotNet && name is not ("KeyValuePair" or "ValueTuple" or "Tuple"))
@@ -86,6 +88,14 @@ internal sealed class GlimpseReader
             Fields = [.. fields.Select((field, place) => ObjectText.IsSecret(names[place]) ? null : field)],
         };
     }
+
+    /// <summary>A set is a usual field of an actor, and a delegate counts it much faster than reflection.</summary>
+    private static Func<object, int> CounterOf(Type type) => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(HashSet<>)
+        ? new Func<object, int>(CountOfSet<object>).Method.GetGenericMethodDefinition().MakeGenericMethod(type.GenericTypeArguments)
+            .CreateDelegate<Func<object, int>>()
+        : collection => (int)type.GetProperty("Count")!.GetValue(collection)!;
+
+    private static int CountOfSet<T>(object set) => ((HashSet<T>)set).Count;
 
     /// <summary>Of an actor, the fields that can change come first. Its references, services and Akka's own fields are left out.</summary>
     private static IEnumerable<FieldInfo> FieldsOf(Type type)
@@ -159,11 +169,16 @@ internal sealed class GlimpseReader
 
     private Glimpse CopyItems(object collection, Reading reading, int depth)
     {
-        var count = collection is ICollection known ? known.Count : (int)reading.Count!.GetValue(collection)!;
+        var count = collection is ICollection known ? known.Count : reading.Count!(collection);
+        if (depth == 0 || count is 0 or > MaxItems)
+        {
+            return new Glimpse("", null, []) { Count = count };
+        }
+
         var items = new List<object?>();
         try
         {
-            foreach (var item in depth > 0 && count <= MaxItems ? (IEnumerable)collection : Array.Empty<object>())
+            foreach (var item in (IEnumerable)collection)
             {
                 items.Add(Copy(IsUnderSecretKey(item) ? "***" : item, item?.GetType().IsValueType == true ? depth : depth - 1));
             }
@@ -191,7 +206,7 @@ internal sealed class GlimpseReader
         /// <summary>A field that looks like a secret is null here.</summary>
         public FieldInfo?[] Fields { get; init; } = [];
 
-        public PropertyInfo? Count { get; init; }
+        public Func<object, int>? Count { get; init; }
 
         public Glimpse Bare { get; } = new(Name, [], []);
     }

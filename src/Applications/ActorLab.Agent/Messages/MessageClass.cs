@@ -14,6 +14,7 @@ internal sealed class MessageClass
         Type = type;
         var generic = type.IsGenericType ? type.GetGenericTypeDefinition() : null;
         Promised = generic == typeof(FutureActorRef<>) || generic == typeof(WatchedPromise<>) ? type.GenericTypeArguments[0] : null;
+        IsOfLab = type.Assembly == typeof(MessageClass).Assembly;
         IsOfProgram = host.IsOfProgram(type.Assembly);
         IsOfDotNet = !IsOfProgram && type.Namespace?.StartsWith("System", StringComparison.Ordinal) == true;
         if (IsOfProgram || !Exceptions.IsOfAkka(type))
@@ -40,6 +41,8 @@ internal sealed class MessageClass
     /// <summary>Of the reference that waits for the answer to an <c>Ask</c>: the type that it expects.</summary>
     public Type? Promised { get; }
 
+    public bool IsOfLab { get; }
+
     public bool IsOfProgram { get; }
 
     /// <summary>Such as a text or a number.</summary>
@@ -61,4 +64,8 @@ internal sealed class MessageClass
 
     /// <summary>Of one of Akka's envelopes: the field with the message in it.</summary>
     public FieldInfo? Content { get; }
+
+    /// <returns>Null if it is no envelope. Most have Akka's interface, which is quicker than their field.</returns>
+    public object? ContentOf(object message) =>
+        Content is null ? null : message is IWrappedMessage wrapped ? wrapped.Message : Content.GetValue(message);
 }

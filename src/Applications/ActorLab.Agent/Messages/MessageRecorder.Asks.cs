@@ -14,8 +14,7 @@ internal sealed partial class MessageRecorder
     /// <summary>A promise is done with, because it has its answer, has timed out or was cancelled.</summary>
     public void EndsPromise(IActorRefProvider provider, ActorPath path)
     {
-        var node = NodeOf(provider);
-        if (_questions.TryGetValue(KeyOf(node, path), out var question) && !question.HasGivenUp)
+        if (_questions.Count > 0 && _questions.TryGetValue(KeyOf(NodeOf(provider), path), out var question) && !question.HasGivenUp)
         {
             GiveUp(question);
         }

@@ -125,7 +125,7 @@ internal sealed class JournalTraffic(ActorPlace journal)
     public void NoticeBatch(WatchedActor actor)
     {
         if (Writes.Count > 0 && actor.InHand is { } posted
-            && Inspected.JournalBatch.Peek(Inspected.Instance.Peek(actor.Cell)) is System.Collections.IList batch)
+            && Inspected.JournalBatch.Peek(actor.Instance ?? Inspected.Instance.Peek(actor.Cell)) is System.Collections.IList batch)
         {
             for (var place = _batched.Count; place < batch.Count; place++)
             {

@@ -143,6 +143,7 @@ internal sealed partial class MessageRecorder
         var actor = ActorOf(cell, thread);
         actor.InHand = null;
         actor.IsAwaiting = false;
+        actor.Instance = null;
         if (actor.Kind == PlaceKind.Own)
         {
             actor.Behaviours.Clear();
@@ -158,10 +159,11 @@ internal sealed partial class MessageRecorder
     public void HasStarted(ActorCell cell, ActorBase? instance)
     {
         var actor = ActorOf(cell, host.Thread);
+        actor.Instance = instance;
         if (actor.Kind == PlaceKind.Own)
         {
             actor.Handler = default;
-            WriteWithState(actor.HasStarted ? HopEvent.Restarted : HopEvent.Started, actor, null, null, instance);
+            WriteWithState(actor.HasStarted ? HopEvent.Restarted : HopEvent.Started, actor, null, null);
         }
         else if (actor.Kind == PlaceKind.Shard)
         {
@@ -243,7 +245,7 @@ internal sealed partial class MessageRecorder
         thread.Becoming = null;
     }
 
-    private static object? InstanceOf(WatchedActor actor) => Inspected.Instance.Peek(actor.Cell);
+    private static object? InstanceOf(WatchedActor actor) => actor.Instance ?? Inspected.Instance.Peek(actor.Cell);
 
     /// <summary>With <c>serialize-messages = on</c>, a mailbox has a copy of what was told.</summary>
     private static PostedMessage? TakeCopy(WatchedActor actor, object message) =>
@@ -253,9 +255,9 @@ internal sealed partial class MessageRecorder
             ? new PostedMessage(message, message, original.Hop, actor)
             : null;
 
-    private void WriteWithState(HopEvent what, WatchedActor actor, Hop? hop, string? text, object? instance = null)
+    private void WriteWithState(HopEvent what, WatchedActor actor, Hop? hop, string? text)
     {
-        instance ??= InstanceOf(actor);
+        var instance = InstanceOf(actor);
         var behaviour = instance is FSMBase ? BehaviourNames.StateOf(instance, _glimpses) : actor.Behaviours.LastOrDefault();
         var after = instance is null ? null : new ActorGlimpse(_glimpses.Of(instance), behaviour, actor.Handler.File, actor.Handler.Line);
         Write(new MessageStep(host.Now, what, actor.Place, hop) { Text = text, After = after });

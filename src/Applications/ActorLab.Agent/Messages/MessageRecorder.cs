@@ -58,7 +58,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
 
         var receiver = to is ActorRefWithCell local ? _actors.Of(local) : null;
         if (receiver?.Kind == PlaceKind.Plumbing
-            || (receiver is null && to.GetType().Assembly == typeof(MessageRecorder).Assembly && !IsPromise(to)))
+            || (receiver is null && ClassOf(to).IsOfLab && !IsPromise(to)))
         {
             return false;
         }
@@ -122,6 +122,8 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
         }
     }
 
+    private static bool IsFieldOf(object owner, object value) => ObjectText.FieldsOf(owner).Any(field => field.Value == value);
+
     private void Write(MessageStep step)
     {
         if (_afterTurn.Count > 0 && step.At > _afterTurn[0].At)
@@ -172,7 +174,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     private object ContentOf(object message)
     {
         var content = message;
-        for (var depth = 0; depth < MaxEnvelopes && ClassOf(content).Content?.GetValue(content) is { } inner; depth++)
+        for (var depth = 0; depth < MaxEnvelopes && ClassOf(content).ContentOf(content) is { } inner; depth++)
         {
             content = inner;
         }
@@ -217,7 +219,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
 
         var target = receiver?.Place ?? question?.Hop.From ?? PlaceOf(to, message, isRemote);
         var source = teller?.Place ?? (isTimer ? target : _actors.CodeOn(asker?.Node ?? host.Node ?? target.Node));
-        var glimpse = earlier is not null && earlier.Content == content ? earlier.Hop.Message : _glimpses.Of(content);
+        var glimpse = earlier is not null && earlier.Content == content ? earlier.Hop.Message : _glimpses.Of(content, isBrief: !isOwn);
         var hop = new Hop(++_lastHop, earlier?.Hop.Id ?? CauseIn(teller), host.Now, source, target, glimpse, traits)
         {
             Answers = question?.Hop.Id ?? 0,
@@ -266,7 +268,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     /// <summary>A region's extractor may take the message for an entity out of an envelope of the program's.</summary>
     private bool IsTakenOutOf(PostedMessage posted, WatchedActor teller, object content) =>
         teller.Kind is PlaceKind.Region or PlaceKind.Shard && !ClassOf(content).IsOfAkka
-        && (posted == teller.InHand || ObjectText.FieldsOf(posted.Content).Any(field => field.Value == content));
+        && (posted == teller.InHand || IsFieldOf(posted.Content, content));
 
     /// <summary>The place of a reference that has no mailbox here.</summary>
     private ActorPlace PlaceOf(IActorRef to, object message, bool isRemote)

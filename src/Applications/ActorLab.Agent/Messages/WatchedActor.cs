@@ -35,6 +35,9 @@ internal sealed class WatchedActor(ActorPlace place, IActorRef self)
     /// <summary>Null until it has started, or has taken a message.</summary>
     public ActorCell? Cell { get; set; }
 
+    /// <summary>Null where the host does not see it start.</summary>
+    public ActorBase? Instance { get; set; }
+
     public bool HasStarted { get; set; }
 
     public bool HasStopped { get; set; }

@@ -75,6 +75,7 @@ internal sealed class WatchedActors(IRecordedHost host)
     {
         actor.HasStopped = true;
         actor.Cell = null;
+        actor.Instance = null;
         Streams.Remove(actor);
         _stopped.Enqueue(actor);
         if (_stopped.Count > MaxStopped)

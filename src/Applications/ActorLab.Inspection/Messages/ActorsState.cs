@@ -134,7 +134,7 @@ internal sealed class ActorsState
             case HopEvent.Stashed or HopEvent.Buffered:
                 Add(step.Actor).Stash.Add(hop!);
                 break;
-            case HopEvent.Held or HopEvent.Released when Remote.FindIndex(remote => remote.Hop.Id == hop!.Id) is >= 0 and var place:
+            case HopEvent.Held or HopEvent.Released when PlaceAmongRemote(hop!) is >= 0 and var place:
                 Remote[place] = Remote[place] with { IsHeld = step.What == HopEvent.Held };
                 break;
             case HopEvent.Lost or HopEvent.Unseen:
@@ -210,9 +210,11 @@ internal sealed class ActorsState
         }
     }
 
+    private int PlaceAmongRemote(Hop hop) => Remote.FindIndex(remote => remote.Hop.Id == hop.Id);
+
     private void Land(Hop hop)
     {
-        if (hop.Is(HopTraits.Remote) && Remote.FindIndex(remote => remote.Hop.Id == hop.Id) is >= 0 and var place)
+        if (hop.Is(HopTraits.Remote) && PlaceAmongRemote(hop) is >= 0 and var place)
         {
             Remote.RemoveAt(place);
         }

@@ -45,7 +45,11 @@ internal sealed class ClusterMessages : IRecordedHost
         Recorder.Intercept = Faults.Intercept;
         Recorder.Written = step =>
         {
-            Faults.Notice(step);
+            if (Faults.NeedsSteps)
+            {
+                Faults.Notice(step);
+            }
+
             if (CountsHalts && HopWords.IsHalt(step))
             {
                 Halts++;

@@ -26,6 +26,9 @@ internal sealed class MessageFaults(LiveCluster cluster, ClusterMessages message
     /// <summary>Whether a message is held or a write is delayed, or the next one may be.</summary>
     public bool AreInForce => _held.Count > 0 || _rules.Count > 0 || _writes.Count > 0 || cluster.Loop.Now < WriteDelayedUntil;
 
+    /// <summary>Whether <see cref="Notice"/> has anything to do.</summary>
+    public bool NeedsSteps => _rules.Count + _held.Count + _parked.Count > 0;
+
     private TimeSpan WriteDelayedUntil { get; set; }
 
     public void Hold(Hop hop)
