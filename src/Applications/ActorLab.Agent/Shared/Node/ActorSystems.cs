@@ -37,11 +37,7 @@ internal sealed class ActorSystems(NodeAgent node)
                 Bootstrap = BootstrapOverrides.Find(hocon, node.Config, AkkaSettings.SetupsOf(settings));
                 ClusterOverrides.Apply(hocon, OfNode is null ? node.Config : ForRejoining(node.Config), system, Bootstrap);
                 SettingOverrides.Say("actor telemetry", "on, to see entities start and stop");
-                if (node.Messages is not null)
-                {
-                    WatchedMailbox.Install(hocon);
-                }
-
+                node.Messages?.Configure(hocon);
                 OfNode = settings;
             }
             else

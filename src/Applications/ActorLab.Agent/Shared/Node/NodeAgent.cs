@@ -55,7 +55,7 @@ internal abstract class NodeAgent
     public SystemWatch Watch { get; }
 
     /// <summary>Null unless this is a real process that records its messages.</summary>
-    public ProcessMessages? Messages { get; set; }
+    public IMessageWatch? Messages { get; set; }
 
     public long FaultsVersion { get; private set; } = -1;
 

@@ -40,7 +40,7 @@ internal sealed class WatchedDequeMailbox(Settings settings, Config config)
 internal class WatchedQueue(IActorRef actor, IMessageQueue inner)
     : IMessageQueue, IUnboundedMessageQueueSemantics, IMultipleConsumerSemantics
 {
-    private readonly ProcessMessages _messages = NodeAgent.Current.Messages!;
+    private readonly ProcessMessages _messages = ProcessMessages.Current;
 
     /// <summary>The cell and the thread of the turn that has not been seen to end.</summary>
     private volatile OpenTurn? _turn;

@@ -9,7 +9,7 @@ namespace ActorLab.Agent;
 /// Records the messages of a real process, in which Akka is not patched. It sees what Akka lets an extension see: mailboxes, the promises
 /// of Asks, the event stream, and packets. One lock makes the <see cref="MessageRecorder"/> safe for the process's threads.
 /// </summary>
-internal sealed class ProcessMessages : IRecordedHost
+internal sealed class ProcessMessages : IRecordedHost, IMessageWatch
 {
     [ThreadStatic]
     private static RecordedThread? _thread;
@@ -34,6 +34,9 @@ internal sealed class ProcessMessages : IRecordedHost
         node.Links.Sending = (_, packet) => Record(recorder => recorder.WritesPacket(packet));
         node.Links.Struck = (packet, fate) => Record(recorder => recorder.StrikesPacket(packet, fate));
     }
+
+    /// <summary>Of a process that records.</summary>
+    public static ProcessMessages Current => (ProcessMessages)NodeAgent.Current.Messages!;
 
     /// <summary>The promise whose question this thread is sending.</summary>
     public static IActorRef? Asking
@@ -93,9 +96,9 @@ internal sealed class ProcessMessages : IRecordedHost
         }
     }
 
-    /// <param name="incarnation">Of the process that the lab has last read.</param>
-    /// <param name="read">How many of its steps the lab has.</param>
-    public NodeSteps StepsAfter(long incarnation, long read)
+    public void Configure(SettingOverrides hocon) => WatchedMailbox.Install(hocon);
+
+    public object StepsAfter(long incarnation, long read)
     {
         (long Skipped, long UpTo, OutgoingStep[] Steps) taken;
         lock (Gate)

@@ -20,7 +20,7 @@ internal sealed class RecordingProvider(string systemName, Settings settings, Ev
     {
         if (system.Settings == NodeAgent.Current.Systems.OfNode)
         {
-            _messages = NodeAgent.Current.Messages!;
+            _messages = ProcessMessages.Current;
             _messages.Follow(system);
         }
 
