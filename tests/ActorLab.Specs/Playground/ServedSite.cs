@@ -133,7 +133,7 @@ internal static class PlaygroundSteps
         await page.Keyboard.PressAsync("Control+Home");
         await page.Keyboard.PressAsync("Control+f");
         await page.FillAsync(".editor .find-part textarea", text);
-        await page.Shows(".editor .matchesCount", "1 of 1");
+        await page.WaitForSelectorAsync(".editor .matchesCount:has-text('1 of 1')", new() { State = WaitForSelectorState.Attached });
         await page.Keyboard.PressAsync("Escape");
         await page.Keyboard.InsertTextAsync(with);
     }
