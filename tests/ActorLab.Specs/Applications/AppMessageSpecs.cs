@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ActorLab.Specs.Live;
 using ActorLab.Specs.Processes;
 
 namespace ActorLab.Specs.Applications;
@@ -36,6 +37,23 @@ public sealed class AppMessageSpecs
 
         await lab.Succeeds("partition one-way n1>n2");
         await Follows(lab, "cut", "troubles", "is lost: the link from n1 to n2 is cut");
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task The_live_page_follows_a_request_that_is_found_by_its_words()
+    {
+        await using var lab = await LabProcess.Start("--app", $"{Apps.Plain}:2", "--arg=talks", "--messages");
+        await Follows(lab, "unknown", "troubles", "has no handler");
+        await using var browser = await LiveBrowser.Start();
+        var page = await browser.Open(await lab.NewLink());
+        await page.Shows("program-stage .actor.of-own", "clerk");
+        await page.Press("Search");
+        await page.FillAsync("dialog input", "no handler unknown");
+        await page.ClickAsync("dialog .record-line:has-text('has no handler')");
+        await page.Shows(".trail [role=status]", "clerk on n2 has no handler for “Request unknown");
+        await page.Shows("program-actors", "Not seen on processes");
+        Assert.Empty(browser.Errors);
     }
 
     [Fact]

@@ -127,6 +127,9 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
         await page.Press("Code");
         await page.IsLegible();
         await page.IsAccessible();
+        await page.Press("Save as spec");
+        await page.Shows("dialog", "message release");
+        await page.Keyboard.PressAsync("Escape");
 
         var saved = await page.EvaluateAsync<string>("JSON.stringify(document.querySelector('akka-player').backend.saved)");
         var hash = await page.TraceHash();
@@ -176,13 +179,14 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
     public async Task Each_classic_is_broken_by_held_messages_and_its_fix_withstands_them()
     {
         await using var site = await ServedSite.Start();
-        var applications = JsonNode.Parse(File.ReadAllText(Path.Combine(PageSpecs.Root, "docs", "examples", "Actors",
-            "applications.json")))!;
+        var examples = Path.Combine(PageSpecs.Root, "docs", "examples", "Actors");
+        var applications = JsonNode.Parse(File.ReadAllText(Path.Combine(examples, "applications.json")))!;
         var classics = applications.AsArray().Where(application => application!["attack"] is not null).ToList();
         Assert.Equal(3, classics.Count);
         foreach (var classic in classics)
         {
-            var page = await site.Open($"#akka/{classic!["name"]}");
+            Assert.InRange(File.ReadAllLines(Path.Combine(examples, $"{classic!["name"]}", "App", "Program.cs")).Length, 50, 150);
+            var page = await site.Open($"#akka/{classic["name"]}");
             await page.Shows("program-stage [data-message=held]");
             await page.Shows("run-verdict:not(.broken)");
             await page.Press("Show me");

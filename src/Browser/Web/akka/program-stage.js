@@ -148,7 +148,8 @@ export class ProgramStage extends HTMLElement {
     /** @param {string} selector */
     const sizesOf = selector => [...this.#cast.querySelectorAll(selector)].map(element => this.#sizeOf(element)).filter(size => size.width > 0);
     const obstacles = new Floor(width, height, sizesOf(".residents :is(.body, .label > *)"));
-    this.#floor = new Floor(width, height, sizesOf(".actor:not(.aside) :is(.body, .label > *), .top > *, .divide > *"));
+    const spared = this.#cast.classList.contains("small") ? ".actor:not(.aside)" : ".actor"; // Where room is short, a label may cover a bystander.
+    this.#floor = new Floor(width, height, sizesOf(`${spared} :is(.body, .label > *), .top > *, .divide > *`));
     /** @type {Map<string, Size | undefined>} */
     const ends = new Map();
     /** @param {string} address */

@@ -76,6 +76,7 @@ export class ProgramActors extends HTMLElement {
     this.#stage.canZoom = backend.canChangeLook;
     this.#stage.show({ nodes: nodes.filter(({ name }) => !only || name === only), sides: viewOf(frame, undefined).sides, actors, hops, open: open?.id });
     update(this.#moves, moves, () => moves.map(move => button(move.label, () => makeMove(backend, move))));
+    this.#moves.hidden = !shown.isStep || Boolean(trail && moves.length === 0);
     this.#trail.show(trail);
     this.#open.hidden = !open || Boolean(trail);
     update(this.#open, open, () => open && this.#detailsOf(open));
