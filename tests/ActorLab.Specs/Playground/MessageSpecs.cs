@@ -92,6 +92,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
             ("Unknown 1", "has no handler for"), ("Crash 2", "Request 2 is bad"), ("Ignore 3", "The record does not show why"),
             ("Slow 4", "Answered too late"), ("Ignore 5", "stopped had stopped"), ("Ignore 6", "no actor was at /user/clrek"),
             ("WrongType 7", "of the wrong type"), ("Announce 8", "while nobody was subscribed"), ("Ignore 10", "has not unstashed it"),
+            ("Countdown 70", "The reason is not known. It has caused more messages than are followed"),
             ("Ignore 12", "awaits a task in its handler of “Hang 11”"), ("Knot", "The record does not show why"),
         })
         {

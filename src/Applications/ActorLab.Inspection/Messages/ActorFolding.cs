@@ -104,7 +104,7 @@ internal sealed class ActorFolding
         }
     }
 
-    /// <summary>The oldest come first, so that actors keep their places. One in play, or with a backlog, always has room.</summary>
+    /// <summary>The oldest come first, so that actors keep their places. Those in play, and one with a backlog, are added.</summary>
     private List<ActorState> Choose(List<ActorState> actors, int room)
     {
         var ordered = actors.Count <= room

@@ -41,10 +41,15 @@ internal sealed class TrailEnding(RequestTrail trail, ActorsState state, Func<st
         var tone = trail.GaveUp is not null || stuck.Exists(end => IsTrouble(end.Step)) ? Tone.Bad : Tone.Warn;
         if (!first.Is(HopTraits.Question))
         {
+            if (stuck.Count == 0 && trail.IsCutShort)
+            {
+                return ($"It was handled.{more}", Tone.Warn);
+            }
+
             var isOwn = first.Is(HopTraits.Own);
             return stuck.Count > 0 ? (reasons + more, tone)
-                : IsPartial ? ($"It was handled, and so was all that it was seen to cause.{more}", Tone.Good)
-                : (isOwn ? $"It was handled, and so was all that it has caused so far.{more}" : "This is one of Akka's own messages.",
+                : IsPartial ? ("It was handled, and so was all that it was seen to cause.", Tone.Good)
+                : (isOwn ? "It was handled, and so was all that it has caused so far." : "This is one of Akka's own messages.",
                     Tone.Good);
         }
 
@@ -54,7 +59,10 @@ internal sealed class TrailEnding(RequestTrail trail, ActorsState state, Func<st
             { HasAskerEnded: true } => $"No answer {(IsPartial ? "was seen " : "")}before {first.From.Node}, which had asked, ended.",
             _ => "No answer yet.",
         };
-        return ($"{lead} {(stuck.Count > 0 ? reasons : WhoHasItLast())}{more}", tone);
+
+        // A message that was not followed may have been lost.
+        var why = stuck.Count > 0 ? reasons : trail.IsCutShort ? "The reason is not known." : WhoHasItLast();
+        return ($"{lead} {why}{more}", tone);
     }
 
     /// <returns>Null if that message has been dealt with.</returns>
