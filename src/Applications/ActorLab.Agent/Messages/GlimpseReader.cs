@@ -16,13 +16,16 @@ internal sealed class GlimpseReader
 
     private static readonly string[] Unnamed = [""];
 
-    private readonly Dictionary<Type, Reading> _readings = [];
+    private readonly TypeTable<Reading> _readings = new(ReadingOf);
 
     private enum Form
     {
         Plain,
         Fields,
         Items,
+
+        /// <summary>A reference, an address or an exception.</summary>
+        Worded,
 
         /// <summary>Only the name of its class is shown.</summary>
         Opaque,
@@ -67,6 +70,11 @@ internal sealed class GlimpseReader
             return new Reading(Form.Plain, name);
         }
 
+        if (typeof(IActorRef).IsAssignableFrom(type) || type == typeof(Address) || typeof(Exception).IsAssignableFrom(type))
+        {
+            return new Reading(Form.Worded, name);
+        }
+
         // A view or a read-only wrapper would call the collection behind it, which may be the program's.
         var isCollection = isOfDotNet && !type.IsNested && typeof(IEnumerable).IsAssignableFrom(type) && name != "ImmutableArray"
             && type.Namespace is "System.Collections.Generic" or "System.Collections.Immutable" or "System.Collections.Concurrent";
@@ -82,12 +90,21 @@ internal sealed class GlimpseReader
 
         var fields = FieldsOf(type).Take(MaxFields).ToArray();
         var names = Array.ConvertAll(fields, field => field.Name.Split('>')[0].TrimStart('<', '_'));
+        FieldInfo?[] open = [.. fields.Select((field, place) => ObjectText.IsSecret(names[place]) ? null : field)];
         return new Reading(Form.Fields, isOfDotNet ? "" : name)
         {
             Names = names,
-            Fields = [.. fields.Select((field, place) => ObjectText.IsSecret(names[place]) ? null : field)],
+            Read = fields.Length == 0 ? null : FieldReaders.For(type, open, instead: "***"),
         };
     }
+
+    private static string WordsOf(object value) => value switch
+    {
+        ActorRefWithCell or Akka.Remote.RemoteActorRef => ((IActorRef)value).Path.Name,
+        Address address => $"{address.Host}:{address.Port}",
+        Exception thrown => Describe(thrown),
+        _ => "a reference", // The path of a promise is made when it is first read.
+    };
 
     /// <summary>A set is a usual field of an actor, and a delegate counts it much faster than reflection.</summary>
     private static Func<object, int> CounterOf(Type type) => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(HashSet<>)
@@ -123,45 +140,36 @@ internal sealed class GlimpseReader
 
     private object? Copy(object? value, int depth)
     {
-        switch (value)
+        if (value is null or int or long)
         {
-            case null or int or long or bool:
-                return value;
-            case string text:
-                return Shorten(text, MaxLetters);
-            case ActorRefWithCell or Akka.Remote.RemoteActorRef:
-                return ((IActorRef)value).Path.Name;
-            case IActorRef:
-                return "a reference"; // The path of a promise is made when it is first read.
-            case Address address:
-                return $"{address.Host}:{address.Port}";
-            case Exception thrown:
-                return Describe(thrown);
-            default:
-                break;
+            return value;
         }
 
-        var type = value.GetType();
-        if (!_readings.TryGetValue(type, out var reading))
+        if (value is string text)
         {
-            reading = _readings[type] = ReadingOf(type);
+            return Shorten(text, MaxLetters);
         }
 
+        var reading = _readings.Of(value);
         return reading.Form switch
         {
             Form.Plain => value,
+            Form.Fields when depth > 0 && reading.Read is not null => CopyFields(value, reading, depth),
             Form.Items => CopyItems(value, reading, depth),
-            Form.Fields when depth > 0 && reading.Fields.Length > 0 => CopyFields(value, reading, depth),
+            Form.Worded => WordsOf(value),
             _ => reading.Bare,
         };
     }
 
     private Glimpse CopyFields(object owner, Reading reading, int depth)
     {
-        var values = new object?[reading.Fields.Length];
+        var values = reading.Read!(owner);
         for (var place = 0; place < values.Length; place++)
         {
-            values[place] = reading.Fields[place] is { } field ? Copy(field.GetValue(owner), depth - 1) : "***";
+            if (values[place] is not (null or int or long))
+            {
+                values[place] = Copy(values[place], depth - 1);
+            }
         }
 
         return new Glimpse(reading.Name, reading.Names, values);
@@ -203,8 +211,8 @@ internal sealed class GlimpseReader
     {
         public string[] Names { get; init; } = [];
 
-        /// <summary>A field that looks like a secret is null here.</summary>
-        public FieldInfo?[] Fields { get; init; } = [];
+        /// <summary>Gives the fields, with those that look like a secret masked. Null if there are none.</summary>
+        public Func<object, object?[]>? Read { get; init; }
 
         public Func<object, int>? Count { get; init; }
 

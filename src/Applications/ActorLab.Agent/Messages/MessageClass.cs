@@ -11,7 +11,6 @@ internal sealed class MessageClass
 
     public MessageClass(Type type, IRecordedHost host)
     {
-        Type = type;
         var generic = type.IsGenericType ? type.GetGenericTypeDefinition() : null;
         Promised = generic == typeof(FutureActorRef<>) || generic == typeof(WatchedPromise<>) ? type.GenericTypeArguments[0] : null;
         IsOfLab = type.Assembly == typeof(MessageClass).Assembly;
@@ -35,8 +34,6 @@ internal sealed class MessageClass
             Content = owner.GetField("<Message>k__BackingField", Declared);
         }
     }
-
-    public Type Type { get; }
 
     /// <summary>Of the reference that waits for the answer to an <c>Ask</c>: the type that it expects.</summary>
     public Type? Promised { get; }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Akka.Actor;
 
 namespace ActorLab.Agent;
@@ -11,6 +12,10 @@ internal sealed partial class MessageRecorder
     private readonly Dictionary<string, Question> _questions = [];
     private readonly Queue<Question> _givenUp = new();
 
+    /// <summary>The provider that was last asked about, and its node. A request asks about the same one several times.</summary>
+    private IActorRefProvider? _lastProvider;
+    private string _nodeOfLastProvider = "";
+
     /// <summary>A promise is done with, because it has its answer, has timed out or was cancelled.</summary>
     public void EndsPromise(IActorRefProvider provider, ActorPath path)
     {
@@ -20,13 +25,21 @@ internal sealed partial class MessageRecorder
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool IsPromise(IActorRef? actor) => actor is MinimalActorRef && ClassOf(actor).Promised is not null;
 
     private static string KeyOf(string node, ActorPath path) => $"{node}{path.Address.System}/{path.Name}";
 
-    private string NodeOf(IActorRefProvider provider) => host.NodeOf(provider.RootGuardian is ActorRefWithCell root
-        ? root.Underlying.System
-        : ((ActorRefWithCell)provider.Guardian).Underlying.System);
+    private string NodeOf(IActorRefProvider provider)
+    {
+        if (provider != _lastProvider)
+        {
+            _nodeOfLastProvider = host.NodeOf((provider.RootGuardian as ActorRefWithCell ?? provider.Guardian).Underlying.System);
+            _lastProvider = provider;
+        }
+
+        return _nodeOfLastProvider;
+    }
 
     /// <returns>Null if the promise has been a sender before, so that this is no new question.</returns>
     private Promise? NewPromise(IActorRef promise)
@@ -43,7 +56,7 @@ internal sealed partial class MessageRecorder
     {
         if (IsPromise(to))
         {
-            return _questions.GetValueOrDefault(KeyOf(NodeOf(((IInternalActorRef)to).Provider), to.Path));
+            return _questions.TryGetValue(KeyOf(NodeOf(((IInternalActorRef)to).Provider), to.Path), out var question) ? question : null;
         }
 
         var isRemote = to is IInternalActorRef { IsLocal: false };
@@ -55,8 +68,8 @@ internal sealed partial class MessageRecorder
     private void Answer(Question question, Hop hop, object content)
     {
         _questions.Remove(question.Promise.Key);
-        host.Thread.Cause = hop.Id;
-        host.Thread.LastAnswer = content;
+        Thread.Cause = hop.Id;
+        Thread.LastAnswer = content;
         var wanted = ClassOf(question.Promise.Reference).Promised!;
         var flaw = content switch
         {

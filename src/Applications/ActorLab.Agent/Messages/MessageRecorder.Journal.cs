@@ -22,6 +22,10 @@ internal sealed partial class MessageRecorder
             teller.Journal ??= new JournalTraffic(receiver.Place);
             Post(CauseIn(teller), teller.Place, receiver, message, Glimpse.Worded("recover", "recover", "recover"), isOwn: true);
         }
+        else if (message is WriteMessagesSuccessful)
+        {
+            return true; // Each event of the batch has an answer of its own.
+        }
         else if (receiver.Journal is { } traffic && message is IJournalResponse)
         {
             RecordAnswer(receiver, traffic, message);
@@ -98,10 +102,10 @@ internal sealed partial class MessageRecorder
             _ when written is not null => (write?.Id ?? 0, _glimpses.Of(written.Payload).After(word), true),
             LoopMessageSuccess looped =>
                 (traffic.Deferred.TryDequeue(out var deferred) ? deferred : 0, _glimpses.Of(looped.Message).After("deferred"), true),
-            RecoverySuccess => (host.Thread.Cause, Glimpse.Worded("recovered", "recovered", "recovered"), true),
-            ReplayedMessage replayed => (host.Thread.Cause, _glimpses.Of(replayed.Persistent.Payload).After("replay"), false),
-            WriteMessagesSuccessful or WriteMessagesFailed => (0, _glimpses.Of(message), false),
-            _ => (host.Thread.Cause, _glimpses.Of(message), true),
+            RecoverySuccess => (Thread.Cause, Glimpse.Worded("recovered", "recovered", "recovered"), true),
+            ReplayedMessage replayed => (Thread.Cause, _glimpses.Of(replayed.Persistent.Payload).After("replay"), false),
+            WriteMessagesFailed => (0, _glimpses.Of(message), false),
+            _ => (Thread.Cause, _glimpses.Of(message), true),
         };
         Post(cause, traffic.Journal, actor, message, glimpse, isOwn);
     }
@@ -149,18 +153,20 @@ internal sealed class JournalTraffic(ActorPlace journal)
     /// <summary>The write that has this event. It is done with at its last one.</summary>
     public Hop? TakeWrite(long number)
     {
-        var place = Writes.FindIndex(write => write.Last >= number);
-        if (place < 0)
+        for (var place = 0; place < Writes.Count; place++)
         {
-            return null;
+            var (last, hop) = Writes[place];
+            if (last == number)
+            {
+                Writes.RemoveAt(place);
+            }
+
+            if (last >= number)
+            {
+                return hop;
+            }
         }
 
-        var (last, hop) = Writes[place];
-        if (last == number)
-        {
-            Writes.RemoveAt(place);
-        }
-
-        return hop;
+        return null;
     }
 }

@@ -26,20 +26,20 @@ internal sealed partial class MessageRecorder
     /// <summary>Delivers a message that <see cref="Intercept"/> has taken, and now lets pass.</summary>
     public void Deliver(Hop hop, IActorRef to, object message, IActorRef? sender)
     {
-        var thread = host.Thread;
+        var thread = Thread;
         thread.Arriving = hop;
         to.Tell(message, sender);
         thread.Arriving = null;
     }
 
     /// <summary>Remoting is about to serialize a message that it had queued.</summary>
-    public void Writes(object send) => host.Thread.Leaving = _queued.GetValueOrDefault(send);
+    public void Writes(object send) => Thread.Leaving = _queued.GetValueOrDefault(send);
 
     /// <param name="send">As in <see cref="Writes"/>.</param>
     /// <param name="isDone">If not, remoting will try again.</param>
     public void HasWritten(object send, bool isDone)
     {
-        host.Thread.Leaving = null;
+        Thread.Leaving = null;
         if (isDone)
         {
             _queued.Remove(send);
@@ -48,7 +48,7 @@ internal sealed partial class MessageRecorder
 
     public void Sends(ReadOnlyMemory<byte> packet)
     {
-        if (host.Thread.Leaving is { } hop && ArrayOf(packet) is { } bytes)
+        if (Thread.Leaving is { } hop && ArrayOf(packet) is { } bytes)
         {
             if (_packets.Count == MaxUnderWay)
             {
@@ -90,7 +90,7 @@ internal sealed partial class MessageRecorder
     /// <summary>Remoting queues a message, or gives it up for lack of a connection.</summary>
     private void NoticeRemoting(IActorRef to, object message, MessageClass kind)
     {
-        var thread = host.Thread;
+        var thread = Thread;
         if (to is DeadLetterActorRef)
         {
             if (_queued.Remove((message as DeadLetter)?.Message ?? message, out var hop))

@@ -11,7 +11,7 @@ internal sealed partial class MessageRecorder
     /// <summary>An actor takes a message from its mailbox.</summary>
     public void Takes(ActorCell cell, object message)
     {
-        var thread = host.Thread;
+        var thread = Thread;
         var actor = ActorOf(cell, thread);
         if (actor.Kind == PlaceKind.Plumbing)
         {
@@ -36,7 +36,7 @@ internal sealed partial class MessageRecorder
     /// <summary>A method of the program's begins. The first one of a turn is its handler.</summary>
     public void Runs(string file, int line)
     {
-        if (host.Thread.Actor is { IsHandling: true, Handler.File: null } actor)
+        if (Thread.Actor is { IsHandling: true, Handler.File: null } actor)
         {
             actor.Handler = (file, line);
         }
@@ -45,7 +45,7 @@ internal sealed partial class MessageRecorder
     /// <summary>Its handler has returned, or has reached an <c>await</c>.</summary>
     public void Ends(ActorCell cell)
     {
-        var thread = host.Thread;
+        var thread = Thread;
         var actor = ActorOf(cell, thread);
         thread.Cause = 0;
         if (actor.Kind == PlaceKind.Plumbing)
@@ -70,7 +70,11 @@ internal sealed partial class MessageRecorder
             }
         }
 
-        EndTurn();
+        if (_afterTurn.Count > 0)
+        {
+            EndTurn();
+        }
+
         actor.LastHop = actor.InHand?.Hop;
         if (!actor.IsAwaiting)
         {
@@ -81,7 +85,7 @@ internal sealed partial class MessageRecorder
     /// <summary>The asynchronous handler of the running actor has ended.</summary>
     public void HasAwaited()
     {
-        if (Running(host.Thread) is { IsAwaiting: true, InHand: { } posted } actor)
+        if (Running(Thread) is { IsAwaiting: true, InHand: { } posted } actor)
         {
             actor.Journal?.NoticeBatch(actor);
             actor.IsAwaiting = false;
@@ -94,7 +98,7 @@ internal sealed partial class MessageRecorder
 
     public void Stashes(object stash)
     {
-        if (Running(host.Thread) is { InHand: { } posted } actor)
+        if (Running(Thread) is { InHand: { } posted } actor)
         {
             var isByAkka = Inspected.InternalStash.Peek(InstanceOf(actor)) == stash;
             var waitsFor = ActorTree.IsRecovering(actor.Self) == true ? "it has recovered" : "the journal answers";
@@ -107,7 +111,7 @@ internal sealed partial class MessageRecorder
     /// <summary>Akka is about to publish something on the event stream.</summary>
     public void Publishes(object published)
     {
-        var thread = host.Thread;
+        var thread = Thread;
         thread.Told = 0;
         if (published is UnhandledMessage && Running(thread) is { } actor)
         {
@@ -125,7 +129,7 @@ internal sealed partial class MessageRecorder
 
     public void HasPublished(object published)
     {
-        var thread = host.Thread;
+        var thread = Thread;
         if (thread.Told == 0 && ClassOf(published).IsOfProgram && host.Node is { } node)
         {
             var teller = Running(thread);
@@ -139,7 +143,7 @@ internal sealed partial class MessageRecorder
     /// <summary>An actor is about to be constructed, for the first time or again.</summary>
     public void Starts(ActorCell cell)
     {
-        var thread = host.Thread;
+        var thread = Thread;
         var actor = ActorOf(cell, thread);
         actor.InHand = null;
         actor.IsAwaiting = false;
@@ -158,7 +162,7 @@ internal sealed partial class MessageRecorder
     /// <summary>Its constructor has returned.</summary>
     public void HasStarted(ActorCell cell, ActorBase? instance)
     {
-        var actor = ActorOf(cell, host.Thread);
+        var actor = ActorOf(cell, Thread);
         actor.Instance = instance;
         if (actor.Kind == PlaceKind.Own)
         {
@@ -175,7 +179,7 @@ internal sealed partial class MessageRecorder
 
     public void Throws(ActorCell cell, Exception thrown)
     {
-        var actor = ActorOf(cell, host.Thread);
+        var actor = ActorOf(cell, Thread);
         if (actor.IsHandling && actor.InHand?.Hop.Is(HopTraits.Own) == true)
         {
             actor.Outcome = (HopEvent.Threw, GlimpseReader.Describe(thrown));
@@ -189,7 +193,7 @@ internal sealed partial class MessageRecorder
 
     public void HasStopped(ActorCell cell)
     {
-        var actor = ActorOf(cell, host.Thread);
+        var actor = ActorOf(cell, Thread);
         var keeps = actor.Kind is PlaceKind.Region or PlaceKind.Shard or PlaceKind.Proxy;
         foreach (var posted in actor.Waiting.Concat(keeps ? actor.Kept : []).Where(posted => posted.Hop.Is(HopTraits.Own)))
         {
@@ -218,7 +222,7 @@ internal sealed partial class MessageRecorder
     /// <summary>An actor's receive handlers are about to be declared by this method.</summary>
     public void Declares(Delegate configure)
     {
-        var thread = host.Thread;
+        var thread = Thread;
         thread.Becoming = Running(thread)?.Kind == PlaceKind.Own ? BehaviourNames.Of(configure, host) : null;
     }
 
@@ -227,7 +231,7 @@ internal sealed partial class MessageRecorder
     /// <param name="isStacked">Whether it can return to the present one.</param>
     public void Becomes(ActorCell cell, Delegate? behaviour, bool isStacked)
     {
-        var thread = host.Thread;
+        var thread = Thread;
         var actor = ActorOf(cell, thread);
         if (actor.Kind == PlaceKind.Own)
         {
@@ -258,7 +262,7 @@ internal sealed partial class MessageRecorder
     private void WriteWithState(HopEvent what, WatchedActor actor, Hop? hop, string? text)
     {
         var instance = InstanceOf(actor);
-        var behaviour = instance is FSMBase ? BehaviourNames.StateOf(instance, _glimpses) : actor.Behaviours.LastOrDefault();
+        var behaviour = instance is FSMBase ? BehaviourNames.StateOf(instance, _glimpses) : actor.Behaviour;
         var after = instance is null ? null : new ActorGlimpse(_glimpses.Of(instance), behaviour, actor.Handler.File, actor.Handler.Line);
         Write(new MessageStep(host.Now, what, actor.Place, hop) { Text = text, After = after });
     }

@@ -11,23 +11,29 @@ namespace ActorLab.Agent;
 /// </summary>
 /// <remarks>
 /// This file follows a message into a mailbox. The others have an actor's turns and life, <c>Ask</c>, remoting, and the journal.
+/// A browser interprets this code for each message, and there a call costs as much as a short method. So those are inlined.
 /// </remarks>
-internal sealed partial class MessageRecorder(IRecordedHost host)
+/// <param name="host">Where the nodes run.</param>
+/// <param name="onlyThread">Of a host that has just one.</param>
+internal sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? onlyThread = null)
 {
     private const int MaxEnvelopes = 6;
 
     private readonly WatchedActors _actors = new(host);
     private readonly GlimpseReader _glimpses = new();
-    private readonly Dictionary<Type, MessageClass> _classes = [];
+    private readonly TypeTable<MessageClass> _classes = new(type => new MessageClass(type, host));
     private readonly List<MessageStep> _steps = [];
     private readonly List<MessageStep> _afterTurn = [];
     private int _lastHop;
 
-    /// <summary>By their hash codes. A browser interprets this code, and a dictionary takes it several times as long.</summary>
-    private readonly MessageClass?[] _recentClasses = new MessageClass?[1024];
-
     /// <summary>Told each step when it is written.</summary>
     public Action<MessageStep>? Written { get; set; }
+
+    private RecordedThread Thread
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => onlyThread ?? host.Thread;
+    }
 
     /// <summary>Hands over the steps since the last call.</summary>
     public MessageStep[] Cut()
@@ -47,7 +53,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     /// <returns>Whether <see cref="Intercept"/> has taken the message, which must then not be delivered.</returns>
     public bool Told(IActorRef to, object message, IActorRef? sender)
     {
-        var thread = host.Thread;
+        var thread = Thread;
         var kind = ClassOf(message);
         thread.Told++;
         if (kind.IsRemoteSend || kind.IsNoise)
@@ -101,7 +107,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     public void Routes(ActorCell cell, object message)
     {
         var router = _actors.Of((ActorRefWithCell)cell.Self);
-        host.Thread.Routers.Push(router);
+        Thread.Routers.Push(router);
         router.HasHandedOn = false;
         router.InHand = message is RouterManagementMessage or IAutoReceivedMessage ? null : router.Take(message);
         if (router.InHand?.Hop is { } hop && hop.Is(HopTraits.Own))
@@ -112,7 +118,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
 
     public void HasRouted()
     {
-        if (host.Thread.Routers.TryPop(out var router) && router.InHand?.Hop is { } hop)
+        if (Thread.Routers.TryPop(out var router) && router.InHand?.Hop is { } hop)
         {
             router.InHand = null;
             if (!router.HasHandedOn && hop.Is(HopTraits.Own))
@@ -124,6 +130,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
 
     private static bool IsFieldOf(object owner, object value) => ObjectText.FieldsOf(owner).Any(field => field.Value == value);
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Write(MessageStep step)
     {
         if (_afterTurn.Count > 0 && step.At > _afterTurn[0].At)
@@ -139,7 +146,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     private void WriteArrival(HopEvent what, ActorPlace actor, Hop hop, string? text = null)
     {
         var step = new MessageStep(host.Now, what, actor, hop) { Text = text };
-        if (Running(host.Thread) is { Kind: PlaceKind.Own, InHand: not null })
+        if (Running(Thread) is { Kind: PlaceKind.Own, InHand: not null })
         {
             _afterTurn.Add(step);
         }
@@ -151,25 +158,17 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
 
     private void EndTurn()
     {
-        if (_afterTurn.Count > 0)
+        for (var place = 0; place < _afterTurn.Count; place++)
         {
-            var steps = _afterTurn.ToArray();
-            _afterTurn.Clear();
-            Array.ForEach(steps, Write);
-        }
-    }
-
-    private MessageClass ClassOf(object message)
-    {
-        var type = message.GetType();
-        var slot = RuntimeHelpers.GetHashCode(type) & (_recentClasses.Length - 1);
-        if (_recentClasses[slot] is { } recent && (object)recent.Type == type)
-        {
-            return recent;
+            _steps.Add(_afterTurn[place]);
+            Written?.Invoke(_afterTurn[place]);
         }
 
-        return _recentClasses[slot] = _classes.TryGetValue(type, out var known) ? known : _classes[type] = new MessageClass(type, host);
+        _afterTurn.Clear();
     }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private MessageClass ClassOf(object message) => _classes.Of(message);
 
     private object ContentOf(object message)
     {
@@ -182,17 +181,18 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
         return content;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private WatchedActor? Running(RecordedThread thread) =>
         InternalCurrentActorCellKeeper.Current is { } cell ? ActorOf(cell, thread) : null;
 
-    private WatchedActor ActorOf(ActorCell cell, RecordedThread thread)
-    {
-        if (thread.Actor?.Cell != cell)
-        {
-            thread.Actor = _actors.Of((ActorRefWithCell)cell.Self);
-            thread.Actor.Cell = cell;
-        }
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private WatchedActor ActorOf(ActorCell cell, RecordedThread thread) =>
+        thread.Actor is { } last && last.Cell == cell ? last : Enter(cell, thread);
 
+    private WatchedActor Enter(ActorCell cell, RecordedThread thread)
+    {
+        thread.Actor = _actors.Of((ActorRefWithCell)cell.Self);
+        thread.Actor.Cell = cell;
         return thread.Actor;
     }
 
@@ -201,7 +201,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
         WatchedActor? teller, IActorRef to, WatchedActor? receiver, object message, MessageClass outer, object content, IActorRef? sender)
     {
         var kind = content == message ? outer : ClassOf(content);
-        var isTimer = teller is null && receiver is not null && (outer.IsTimer || host.Thread.IsInTimer);
+        var isTimer = teller is null && receiver is not null && (outer.IsTimer || Thread.IsInTimer);
         if (isTimer && !kind.IsOfProgram && !kind.IsOfDotNet && receiver!.Kind != PlaceKind.Own)
         {
             return null;
@@ -239,7 +239,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
         { Kind: PlaceKind.Stream or PlaceKind.Plumbing } => 0,
         { InHand: { } handled } => handled.Hop.Id,
         { IsHandling: true } => 0,
-        _ => host.Thread.Cause,
+        _ => Thread.Cause,
     };
 
     /// <summary>The message of the program's that one of Akka's actors is now passing on, at once or out of its buffer.</summary>
@@ -277,7 +277,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
         if (isRemote)
         {
             var node = host.NodeOf(to.Path.Address);
-            return to.Path.Parent?.Name == "temp" ? _actors.CodeOn(node) : _actors.At(node, to.Path, below);
+            return to.Path.Parent?.Name is "temp" ? _actors.CodeOn(node) : _actors.At(node, to.Path, below);
         }
 
         return to is EmptyLocalActorRef or Nobody ? _actors.At(host.Node ?? "", to.Path) : _actors.CodeOn(host.Node ?? "");
@@ -286,7 +286,7 @@ internal sealed partial class MessageRecorder(IRecordedHost host)
     /// <summary>The message is on its receiver's node.</summary>
     private void Reach(Hop hop, IActorRef to, WatchedActor? receiver, object message, object content)
     {
-        var thread = host.Thread;
+        var thread = Thread;
         thread.Last = null;
         if (receiver is { HasStopped: false })
         {

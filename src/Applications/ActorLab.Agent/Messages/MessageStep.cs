@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ActorLab.Agent;
 
 // The record of a run's messages is a list of steps. Nothing in it changes once it is written, and it refers to no object of the program.
@@ -77,6 +79,7 @@ internal sealed record Hop(int Id, int Cause, long At, ActorPlace From, ActorPla
     /// <summary>Of a write: whose events it has.</summary>
     public string? PersistenceId { get; init; }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Is(HopTraits trait) => (Traits & trait) != 0;
 }
 

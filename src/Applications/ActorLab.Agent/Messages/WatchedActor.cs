@@ -69,6 +69,8 @@ internal sealed class WatchedActor(ActorPlace place, IActorRef self)
     /// <summary>The newest is last.</summary>
     public List<string?> Behaviours => field ??= [];
 
+    public string? Behaviour => Behaviours.Count == 0 ? null : Behaviours[^1];
+
     /// <summary>Null until it persists or recovers.</summary>
     public JournalTraffic? Journal { get; set; }
 

@@ -26,15 +26,11 @@ internal sealed class WatchedActors(IRecordedHost host)
 
     public List<WatchedActor> Streams { get; } = [];
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public WatchedActor Of(ActorRefWithCell actor)
     {
         var slot = RuntimeHelpers.GetHashCode(actor) & (RecentSlots - 1);
-        if (_recent[slot] is { } recent && (object)recent.Self == actor)
-        {
-            return recent;
-        }
-
-        return _recent[slot] = _byReference.TryGetValue(actor, out var known) ? known : Add(actor);
+        return _recent[slot] is { } recent && (object)recent.Self == actor ? recent : _recent[slot] = LookUp(actor);
     }
 
     public ActorPlace CodeOn(string node) =>
@@ -108,6 +104,8 @@ internal sealed class WatchedActors(IRecordedHost host)
             _ => name,
         };
     }
+
+    private WatchedActor LookUp(ActorRefWithCell actor) => _byReference.TryGetValue(actor, out var known) ? known : Add(actor);
 
     private WatchedActor Add(ActorRefWithCell reference)
     {

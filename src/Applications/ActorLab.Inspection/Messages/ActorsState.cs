@@ -57,6 +57,9 @@ internal sealed class ActorsState
     private readonly Dictionary<int, ActorState> _actors;
     private readonly List<MessageStep> _stops;
 
+    /// <summary>While this state is made: actors that have changed, by their numbers. A browser is slow at dictionaries.</summary>
+    private ActorState?[] _changed = new ActorState?[256];
+
     private ActorsState(ActorsState? before)
     {
         _actors = before is null ? [] : new(before._actors);
@@ -98,6 +101,7 @@ internal sealed class ActorsState
             next._actors.Remove(stop.Actor.Id);
         }
 
+        next._changed = [];
         next._stops.RemoveAll(stop => now - stop.At > EventMicros);
         return next;
     }
@@ -171,7 +175,7 @@ internal sealed class ActorsState
             actor.Awaits = step.What == HopEvent.Awaited ? step : null;
         }
 
-        if (hop is not null && HopWords.IsTrouble(step))
+        if (hop is not null && step.What is not (HopEvent.Sent or HopEvent.Taken) && HopWords.IsTrouble(step))
         {
             Troubles.Add(step);
             Troubles.RemoveRange(0, Math.Max(0, Troubles.Count - MaxTroubles));
@@ -188,7 +192,11 @@ internal sealed class ActorsState
 
         if (hop.Is(HopTraits.Remote))
         {
-            Remote.RemoveRange(0, Remote.Count < MaxRemote ? 0 : 1);
+            if (Remote.Count == MaxRemote)
+            {
+                Remote.RemoveAt(0);
+            }
+
             Remote.Add(new RemoteHop(hop, IsHeld: false));
         }
         else if (hop.To.Kind == PlaceKind.Journal)
@@ -210,7 +218,16 @@ internal sealed class ActorsState
         }
     }
 
-    private int PlaceAmongRemote(Hop hop) => Remote.FindIndex(remote => remote.Hop.Id == hop.Id);
+    private int PlaceAmongRemote(Hop hop)
+    {
+        var place = Remote.Count - 1;
+        while (place >= 0 && Remote[place].Hop.Id != hop.Id)
+        {
+            place--;
+        }
+
+        return place;
+    }
 
     private void Land(Hop hop)
     {
@@ -222,6 +239,7 @@ internal sealed class ActorsState
 
     private void EndNode(string node)
     {
+        Array.Clear(_changed);
         Remote.RemoveAll(remote => remote.Hop.To.Node == node);
         foreach (var id in _actors.Values.Where(actor => actor.Place.Node == node).Select(actor => actor.Place.Id).ToList())
         {
@@ -232,12 +250,18 @@ internal sealed class ActorsState
     /// <returns>Null if it is not here.</returns>
     private ActorState? Change(ActorPlace place)
     {
+        var slot = place.Id % _changed.Length;
+        if (_changed[slot] is { } recent && (object)recent.Place == place)
+        {
+            return recent;
+        }
+
         if (_actors.TryGetValue(place.Id, out var actor) && actor.Owner != _owner)
         {
             actor = _actors[place.Id] = actor.CopyFor(_owner);
         }
 
-        return actor;
+        return _changed[slot] = actor;
     }
 
     private ActorState Add(ActorPlace place)

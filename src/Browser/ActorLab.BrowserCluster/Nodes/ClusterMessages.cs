@@ -40,21 +40,10 @@ internal sealed class ClusterMessages : IRecordedHost
         _loop = cluster.Loop;
         Thread = _loop.Recorded;
         _isOfProgram = isOfProgram;
-        Recorder = new MessageRecorder(this);
+        Recorder = new MessageRecorder(this, Thread);
         Faults = new MessageFaults(cluster, this);
         Recorder.Intercept = Faults.Intercept;
-        Recorder.Written = step =>
-        {
-            if (Faults.NeedsSteps)
-            {
-                Faults.Notice(step);
-            }
-
-            if (CountsHalts && HopWords.IsHalt(step))
-            {
-                Halts++;
-            }
-        };
+        Recorder.Written = Notice;
         MessageHooks.Recorder = isOfProgram is null ? null : Recorder;
         MessageHooks.Faults = Faults;
         CodeGuard.Handling = Recorder.Runs;
@@ -73,8 +62,6 @@ internal sealed class ClusterMessages : IRecordedHost
 
     public long Now => _loop.Micros;
 
-    private bool CountsHalts { get; set; }
-
     private int Halts { get; set; }
 
     public void Watch(NodeProcess process)
@@ -92,8 +79,9 @@ internal sealed class ClusterMessages : IRecordedHost
     public bool RunUntilHalt(int? count, TimeSpan deadline)
     {
         Halts = 0;
-        CountsHalts = count is not null;
+        Recorder.Written = count is null && !Faults.NeedsSteps ? null : Notice; // Only a command makes the faults need steps.
         _loop.RunUntil(deadline, count is null ? null : () => Halts >= count);
+        Recorder.Written = Notice;
         return Halts >= count;
     }
 
@@ -126,5 +114,18 @@ internal sealed class ClusterMessages : IRecordedHost
         var isCut = _cluster.InForce.Cuts.Any(
             cut => (cut.From.Name == from && cut.To.Name == to) || (cut.From.Name == to && cut.To.Name == from));
         return isCut ? $"the link between {from} and {to} is cut" : null;
+    }
+
+    private void Notice(MessageStep step)
+    {
+        if (Faults.NeedsSteps)
+        {
+            Faults.Notice(step);
+        }
+
+        if (HopWords.IsHalt(step))
+        {
+            Halts++;
+        }
     }
 }

@@ -131,7 +131,7 @@ internal sealed partial class MessageRecorder
                 when cell == InternalCurrentActorCellKeeper.Current:
                 break; // An actor that has stopped empties a mailbox that is not watched. It is not the sender of those messages.
             case AllDeadLetters { Message: { } message } letter when !GivesUpSending(letter):
-                host.Thread.Last = null;
+                Thread.Last = null;
                 if (letter is not Dropped && letter.Recipient is IInternalActorRef { IsLocal: true })
                 {
                     Tells(letter.Recipient, message, letter.Sender);
@@ -156,10 +156,10 @@ internal sealed partial class MessageRecorder
         CloseTurn(cell);
         Starts(cell);
         HasStarted(cell, null);
-        _hasUnwatchedActor |= ActorOf(cell, host.Thread).Kind == PlaceKind.Own && cell.Mailbox?.MessageQueue is not WatchedQueue;
+        _hasUnwatchedActor |= ActorOf(cell, Thread).Kind == PlaceKind.Own && cell.Mailbox?.MessageQueue is not WatchedQueue;
 
         // Other nodes know it only by its path, and the lab has to tell what is there.
-        if (ActorOf(cell, host.Thread) is { Kind: PlaceKind.Region or PlaceKind.Proxy } actor)
+        if (ActorOf(cell, Thread) is { Kind: PlaceKind.Region or PlaceKind.Proxy } actor)
         {
             Outbox!.Add(new MessageStep(Reported.Now, HopEvent.Started, actor.Place, null), isNotice: true);
         }
@@ -168,7 +168,7 @@ internal sealed partial class MessageRecorder
     /// <returns>The step at which it was sent, if it is the program's.</returns>
     private OutgoingStep? Tells(IActorRef to, object message, IActorRef? sender)
     {
-        var thread = host.Thread;
+        var thread = Thread;
         var cell = InternalCurrentActorCellKeeper.Current;
         if (cell is { CurrentMessage: null, TaskScheduler.CurrentMessage: null })
         {
@@ -192,7 +192,7 @@ internal sealed partial class MessageRecorder
 
     private void CloseTurn(ActorCell cell)
     {
-        var actor = ActorOf(cell, host.Thread);
+        var actor = ActorOf(cell, Thread);
         if (actor.IsReader)
         {
             EndReading(cell);

@@ -23,7 +23,7 @@ internal sealed partial class MessageRecorder
     /// <summary>Remoting hands a packet to the transport.</summary>
     public void WritesPacket(ReadOnlyMemory<byte> packet)
     {
-        var hop = host.Thread.Leaving = TakeHopBeingWritten();
+        var hop = Thread.Leaving = TakeHopBeingWritten();
         if (hop is not null)
         {
             Outbox!.Add(new MessageStep(Reported.Now, HopEvent.Noted, hop.From, hop), HashOf(PayloadOf(packet.Span)), isNotice: true);
@@ -38,7 +38,7 @@ internal sealed partial class MessageRecorder
         {
             ExportFate(hash, HopEvent.Lost, $"the link to {host.Node} is cut");
         }
-        else if (host.Thread.Leaving is { } hop)
+        else if (Thread.Leaving is { } hop)
         {
             var link = $"the link from {hop.From.Node} to {hop.To.Node}";
             var step = fate == PacketFate.Delayed ? new MessageStep(Reported.Now, HopEvent.Delayed, hop.From, hop)
@@ -64,7 +64,7 @@ internal sealed partial class MessageRecorder
     /// <summary>A Tell to another node puts an envelope into the mailbox of remoting's manager, which hands that on to a writer.</summary>
     private void QueuesForRemoting(IActorRef receiver, Envelope envelope)
     {
-        if (receiver.Path.Name != "endpointManager" || Running(host.Thread)?.Kind == PlaceKind.Plumbing
+        if (receiver.Path.Name != "endpointManager" || Running(Thread)?.Kind == PlaceKind.Plumbing
             || AkkaInternals.RemoteMessage.Peek(envelope.Message) is not ({ } message and not ISystemMessage)
             || Inspected.RemoteRecipient.Peek(envelope.Message) is not IActorRef to
             || Tells(to, message, envelope.Sender) is not { Step.Hop: { } hop } sent)
@@ -128,7 +128,7 @@ internal sealed partial class MessageRecorder
     /// <returns>Whether the dead letter comes from the sending side of remoting.</returns>
     private bool GivesUpSending(AllDeadLetters letter)
     {
-        if (Running(host.Thread) is not { Kind: PlaceKind.Plumbing, IsReader: false, Cell: { } cell } actor)
+        if (Running(Thread) is not { Kind: PlaceKind.Plumbing, IsReader: false, Cell: { } cell } actor)
         {
             return false;
         }
@@ -161,7 +161,7 @@ internal sealed partial class MessageRecorder
 
     private void ReadsPacket(ActorCell cell, object message)
     {
-        if (message is InboundPayload { Payload: var payload } && ActorOf(cell, host.Thread).IsReader)
+        if (message is InboundPayload { Payload: var payload } && ActorOf(cell, Thread).IsReader)
         {
             _reading[cell] = HashOf(payload.Span);
         }
@@ -178,7 +178,7 @@ internal sealed partial class MessageRecorder
     /// <returns>Null unless a reader delivers it.</returns>
     private Hop? ArrivalIn(ActorCell cell, IActorRef to, object message)
     {
-        var reader = ActorOf(cell, host.Thread);
+        var reader = ActorOf(cell, Thread);
         if (!reader.IsReader)
         {
             return null;
