@@ -16,7 +16,8 @@ internal static class LessonNames
         }
 
         var nodes = plan.Nodes + plan.Commands.Count(command => command.Line == "node add");
-        foreach (var command in plan.Commands)
+        var buttons = plan.Steps.SelectMany(step => step.Goal?.Buttons ?? []);
+        foreach (var command in plan.Commands.Concat(buttons.Select(button => new LessonCommand(button.Line, button.LineNumber))))
         {
             try
             {

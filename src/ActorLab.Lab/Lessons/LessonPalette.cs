@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -11,7 +12,7 @@ internal static class LessonPalette
 
     private static readonly TimeSpan Limit = TimeSpan.FromHours(1);
 
-    public static Palette For(LessonSession lesson) => new(Name, "Guided lessons in this lab: predict, do, see, why.",
+    public static Palette For(LessonSession lesson) => new(Name, "Guided lessons in this lab: reach a goal, predict, and read why.",
     [
         Of("list", "Lists the lessons.", AlgorithmIndex.Course.List),
         Of("start", "Opens a lesson. It changes nothing before lesson next.",
@@ -31,11 +32,25 @@ internal static class LessonPalette
             Parameters = [Parameter.Text("letter", "the letter of your prediction", 20)],
             Example = "lesson answer a",
         },
-        new Command("next", "Runs the step and waits until it comes true, or goes on to the next one.")
+        new Command("next", "Runs the step and waits until it comes true, shows a goal's solution, or goes on to the next step.")
         {
             Example = "lesson next",
             TimeLimit = Limit,
             Handler = (c, stopped) => Next(lesson, ViewOf(lesson, c), Forward(c), stopped),
+        },
+        new Command("move", "Makes a move towards the step's goal, and says whether it is reached. Without a move, it only waits.")
+        {
+            Parameters = [Parameter.Text("move", "the number of a move on offer, or any command in quotes", 4_000).Optional()],
+            Example = "lesson move 1",
+            TimeLimit = Limit,
+            Handler = (c, stopped) => Move(lesson, c, stopped),
+        },
+        Of("undo", "Takes back your last move in the checker.", c => ViewOf(lesson, c).Show(Open(lesson), lesson.Undo())),
+        new Command("hint", "Gives the goal's hint, and a move that leads there.")
+        {
+            Example = "lesson hint",
+            TimeLimit = Limit,
+            Handler = async (c, stopped) => ViewOf(lesson, c).GiveHint(await lesson.Ponder(stopped).ConfigureAwait(false)),
         },
         Of("skip", "Goes on to the next step without this one.", c => ViewOf(lesson, c).Show(null, lesson.Skip())),
         Of("show", "Shows the current step again.", c => ViewOf(lesson, c).Show(null, Open(lesson))),
@@ -69,11 +84,13 @@ internal static class LessonPalette
     ]);
 
     /// <summary>The command that a line at the prompt of <c>lab learn</c> stands for.</summary>
-    public static string Expand(string line) => line switch
+    public static string Expand(string line, bool isAtGoal = false) => line switch
     {
-        "" => "lesson next",
+        "" => isAtGoal ? "lesson move" : "lesson next",
+        [var digit] when char.IsAsciiDigit(digit) => $"lesson move {digit}",
+        "solve" => "lesson next",
         [var letter] when char.IsAsciiLetter(letter) => $"lesson answer {letter}",
-        "next" or "skip" or "show" or "play" => $"lesson {line}",
+        "next" or "undo" or "hint" or "skip" or "show" or "play" => $"lesson {line}",
         _ when LabSubcommands.IsLabCommand(line) => $"lesson lab \"{line[3..].Replace("\\", "\\\\").Replace("\"", "\\\"").Trim()}\"",
         _ => line,
     };
@@ -105,6 +122,20 @@ internal static class LessonPalette
         var view = ViewOf(lesson, output);
         view.Introduce(plan);
         view.Show(null, state);
+    }
+
+    private static async Task Move(LessonSession lesson, CommandContext c, CancellationToken stopped)
+    {
+        var before = Open(lesson);
+        var buttons = before.Step.Goal?.Buttons ?? [];
+        var line = c.TextOrNull("move") ?? LessonGoal.Wait;
+        if (int.TryParse(line, CultureInfo.InvariantCulture, out var number))
+        {
+            line = before.Fill(buttons.ElementAtOrDefault(number - 1)?.Line ?? throw new BadInput($"No move has the number {number}."));
+        }
+
+        var state = await lesson.Move(line, Forward(c), stopped).ConfigureAwait(false);
+        ViewOf(lesson, c).Show(before, state.Phase == LessonPhase.Goal ? await lesson.Ponder(stopped).ConfigureAwait(false) : state);
     }
 
     private static async Task RunLab(LessonSession lesson, CommandContext c, CancellationToken stopped)

@@ -29,12 +29,21 @@ internal sealed class LessonView(OutputWriter output, bool? hasShortcuts)
                 Hint("Type a letter. Enter goes on without a prediction.", "Choose with lesson answer LETTER, or go on with lesson next.");
                 break;
             case LessonPhase.Ready when hasShortcuts is not null:
-                foreach (var command in state.Step.Commands.Skip(state.Done))
+                foreach (var command in state.Waiting)
                 {
                     output.Line("  ", Cell.Strong(state.Show(command.Line)));
                 }
 
+                if (state.Step.Goal is not null)
+                {
+                    Hint("Enter sets the stage.", "lesson next sets the stage.");
+                    break;
+                }
+
                 Hint("Enter runs this, or you can type it yourself.", "lesson next runs this, or you can type it yourself.");
+                break;
+            case LessonPhase.Goal:
+                ShowGoal(state, isNew: before?.Phase != LessonPhase.Goal);
                 break;
             case LessonPhase.Running:
                 output.Line("The step is running.", Tone.Dim);
@@ -54,12 +63,62 @@ internal sealed class LessonView(OutputWriter output, bool? hasShortcuts)
         }
     }
 
+    public void GiveHint(LessonState state)
+    {
+        if (state is not { Phase: LessonPhase.Goal, Attempt.Outlook: { } outlook })
+        {
+            Show(state, state);
+            return;
+        }
+
+        Paragraph(state.Show(state.Step.Goal!.Hint));
+        output.Line(outlook switch
+        {
+            { DeadEnd: { } reason } => reason,
+            { Next: LessonGoal.Wait } => "Let some time pass.",
+            { Next: { } line } => $"A move that leads there: {line}",
+            _ => "No way from here is known. Take back a move.",
+        });
+    }
+
+    private void ShowGoal(LessonState state, bool isNew)
+    {
+        var goal = state.Step.Goal!;
+        if (isNew)
+        {
+            Paragraph(state.Show(state.Step.Say));
+        }
+
+        output.Line(Cell.Warn(isNew ? "Goal: " : "Not yet: "), Plain(state.Show(goal.Text)));
+        Paragraph(state.Attempt?.Outlook?.DeadEnd ?? "");
+        if (!isNew || hasShortcuts is null)
+        {
+            return;
+        }
+
+        foreach (var (place, button) in goal.Buttons.Index())
+        {
+            output.Line(Cell.Warn($"  {place + 1}) "), state.Show(button.Label), Cell.Dim($"  {state.Show(button.Line)}"));
+        }
+
+        var how = state.Step.IsForModel ? "model offers lists what can happen, and model take does it." : "Any command is a move.";
+        Hint(
+            $"{how} A number makes that move, and Enter checks the goal. There are also hint, undo and solve.",
+            $"{how} lesson move checks the goal, and lesson next shows a solution. There are also lesson hint and lesson undo.");
+    }
+
     private void Head(LessonState state)
     {
         var step = state.Step;
         output.Line("");
+        if (step.Level is { } title)
+        {
+            var levels = state.Plan.Levels;
+            output.Line($"Level {levels.Count(level => level.First <= state.Number)} of {levels.Count}: {title}", Tone.Strong);
+        }
+
         output.Line(state.Number == 0 ? step.Title : $"Step {state.Number} of {state.Plan.Steps.Count}: {step.Title}", Tone.Strong);
-        Paragraph(state.Show(step.Say));
+        Paragraph(step.Goal is null ? state.Show(step.Say) : "");
         if (step.Prediction is { } prediction)
         {
             output.Line(Cell.Warn("Predict: "), state.Show(prediction.Question));
@@ -85,7 +144,16 @@ internal sealed class LessonView(OutputWriter output, bool? hasShortcuts)
             output.Line(Cell.Warn($"Why not {Prediction.Letter(chosen)}: "), reason);
         }
 
-        output.Line(Cell.Warn("Why: "), Plain(state.Show(state.Step.Why)));
+        if (state is { Attempt: not null, Step.Goal: { } goal })
+        {
+            output.Line(goal.IsRetry ? "This time the attack has failed." : "You have reached the goal.", Tone.Good);
+        }
+
+        if (state.Step.Why != "")
+        {
+            output.Line(Cell.Warn("Why: "), Plain(state.Show(state.Step.Why)));
+        }
+
         Hint("Enter goes on.", "lesson next goes on.");
     }
 

@@ -8,12 +8,22 @@ namespace ActorLab.Playground;
 /// <summary>Adds a file for each lesson of the course, which the page loads when the lesson is opened.</summary>
 internal static class LessonShelf
 {
+    /// <summary>How many steps each lesson had in 0.5.0, whose readers have stored their places as counts of steps.</summary>
+    private const string ReleasedSteps = "src/ActorLab.Site/Making/Released/lesson-steps.json";
+
     /// <returns>The list for the gallery, in the course's order.</returns>
     public static JsonArray Add(Inputs inputs, StaticSite site, Course course, JsonNode holders) => course.All.ToJson(plan =>
     {
         site.Add($"lessons/{plan.Name}.json", () =>
             (ClusterLessonHost.Takes(plan) ? AkkaFileOf(course, plan) : FileOf(inputs, SourceOf(course, plan), holders)).ToJsonString());
-        return new JsonObject { ["name"] = plan.Name, ["title"] = plan.Title, ["steps"] = plan.Steps.Count };
+        return new JsonObject
+        {
+            ["name"] = plan.Name,
+            ["title"] = plan.Title,
+            ["steps"] = plan.Steps.Count,
+            ["releasedSteps"] = JsonNode.Parse(File.ReadAllText(inputs.InRepository(ReleasedSteps)))![plan.Name]?.DeepClone(),
+            ["levels"] = plan.Levels.ToJson(level => level.First),
+        };
     });
 
     /// <summary>With its first state and picture, the page can show the first step while the engine loads.</summary>

@@ -27,6 +27,11 @@ internal sealed class ClusterCamera(Reel reel, ClusterRun run, Seq<string> first
         Add(ShotWeight.Essential);
     }
 
+    /// <summary>Adds the present moment, at which it is the reader's turn.</summary>
+    public void Pose() => Add(ShotWeight.Essential);
+
+    public void ForgetCaption() => _caption = null;
+
     /// <summary>Adds the present moment, to be left out if the step has better ones.</summary>
     public void Offer()
     {

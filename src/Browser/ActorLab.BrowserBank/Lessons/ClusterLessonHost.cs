@@ -51,6 +51,20 @@ internal sealed class ClusterLessonHost : BrowserLessonHost
         return true;
     }
 
+    public override void Pose(LessonState state) => _camera.Pose();
+
+    public override Action Bookmark(LessonStep step)
+    {
+        var back = _run.Bookmark();
+        var owed = _owed;
+        return () =>
+        {
+            back();
+            _owed = owed;
+            _camera.ForgetCaption();
+        };
+    }
+
     protected override void Execute(string line, Action<Output> write)
     {
         var reply = _run.Obey(line);

@@ -14,6 +14,12 @@ internal abstract class BrowserLessonHost(Action<string> report) : ILessonHost, 
 
     public abstract bool Introduce(LessonStep step);
 
+    public abstract void Pose(LessonState state);
+
+    public abstract Action? Bookmark(LessonStep step);
+
+    public virtual GoalOutlook? Ponder(LessonState state) => null;
+
     public Task<IReadOnlyList<Output>> Run(string line, CancellationToken stopped)
     {
         report(line);

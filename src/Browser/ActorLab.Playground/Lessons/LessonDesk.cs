@@ -7,6 +7,7 @@ namespace ActorLab.Playground;
 internal sealed class LessonDesk(Func<LessonPlan, JsonNode, BrowserLessonHost> hostOf)
 {
     private LessonSession? _session;
+    private BrowserLessonHost? _host;
     private string? _next;
 
     private LessonSession Session => _session ?? throw new BadInput("No lesson is open.");
@@ -14,20 +15,33 @@ internal sealed class LessonDesk(Func<LessonPlan, JsonNode, BrowserLessonHost> h
     public object Answer(JsonNode request) => request.Text("command") switch
     {
         "shot" => Session.ShotAt(request.Count("number") ?? 0),
-        "start" => LessonJson.Of(Start(request.Object("source")), _next),
-        "run" => LessonJson.Of(RunStep(request.TextOrNull("letter")), _next),
-        "advance" => LessonJson.Of(Session.Skip(), _next),
-        var other => throw new BadInput($"A lesson cannot {other}."),
+        "palettes" => new StageCommands(Descriptions.Of(_host?.Palettes ?? new([]))),
+        var command => LessonJson.Of(Execute(command, request), _next),
     };
 
-    private LessonState Start(JsonNode source)
+    /// <summary>A host in a browser never waits, so its tasks have ended when they are returned.</summary>
+    private static LessonState ResultOf(Task<LessonState> work) => work.GetAwaiter().GetResult();
+
+    private LessonState Execute(string command, JsonNode request) => command switch
+    {
+        "start" => Start(request.Object("source"), request.Count("step") ?? 1),
+        "run" => RunStep(request.TextOrNull("letter")),
+        "advance" => Session.Current.State?.Phase == LessonPhase.Seen ? Next() : Session.Skip(),
+        "move" => ResultOf(Session.Move(request.Text("line"), _ => { }, CancellationToken.None)),
+        "undo" => Session.Undo(),
+        "ponder" => ResultOf(Session.Ponder(CancellationToken.None)),
+        _ => throw new BadInput($"A lesson cannot {command}."),
+    };
+
+    private LessonState Start(JsonNode source, int step)
     {
         var name = source.Text("name");
         var plan = LessonFile.Parse(name, source.Text("text"), $"The lesson {name}");
-        var host = hostOf(plan, source);
-        _session = new LessonSession(host, host, host);
+        _host = hostOf(plan, source);
+        _session = new LessonSession(_host, _host, _host);
         _next = source.TextOrNull("next");
-        return _session.Start(plan);
+        _session.Start(plan);
+        return ResultOf(_session.GoTo(Math.Clamp(step, 1, plan.Steps.Count), CancellationToken.None));
     }
 
     private LessonState RunStep(string? prediction)
@@ -41,5 +55,8 @@ internal sealed class LessonDesk(Func<LessonPlan, JsonNode, BrowserLessonHost> h
         return state.Phase == LessonPhase.Ready ? Next() : state;
     }
 
-    private LessonState Next() => Session.Next(_ => { }, CancellationToken.None).GetAwaiter().GetResult();
+    private LessonState Next() => ResultOf(Session.Next(_ => { }, CancellationToken.None));
 }
+
+/// <summary>The commands that the stage of a goal can give.</summary>
+internal sealed record StageCommands(PaletteFrame[] Palettes);

@@ -8,6 +8,7 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
 {
     private readonly Lock _gate = new();
     private ModelWalk? _walk;
+    private ModelGoal? _goal;
 
     public Reel Reel { get; } = new();
 
@@ -17,6 +18,7 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
         With(ModelSyntax.Offers, (c, _) => Walk.ListOffers(c)),
         With(ModelSyntax.Mark, (c, _) => Walk.Mark(c)),
         With(ModelSyntax.Take, (c, _) => Walk.Take(c)),
+        With(ModelSyntax.Move, (c, _) => Walk.Move(c)),
         With(ModelSyntax.Deliver, (c, _) => Walk.Deliver(c)),
         With(ModelSyntax.Drop, (c, _) => Walk.Drop(c)),
         With(ModelSyntax.Show, (c, _) => Walk.Show(c)),
@@ -46,6 +48,77 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
         {
             return false; // The step says so when it runs.
         }
+    }
+
+    public void Pose(LessonState state)
+    {
+        lock (_gate)
+        {
+            if (state.Step.IsForModel && _walk is { } walk)
+            {
+                _goal = state.Attempt!.Moves.IsEmpty ? Reel.Unfilmed(() => Solve(state)) : _goal;
+                walk.Camera.Pose(_goal!.Offered(state.Values), note: _goal.IsAtStart ? "" : null);
+            }
+        }
+    }
+
+    public Action? Bookmark(LessonStep step)
+    {
+        lock (_gate)
+        {
+            if (!step.IsForModel || _walk is not { } walk)
+            {
+                return null;
+            }
+
+            var back = walk.Run.Bookmark();
+            return () =>
+            {
+                lock (_gate)
+                {
+                    _walk = walk;
+                    back();
+                }
+            };
+        }
+    }
+
+    public GoalOutlook? Ponder(LessonState state)
+    {
+        lock (_gate)
+        {
+            return ReferenceEquals(_goal?.Step, state.Step) ? _goal.Ponder(state) : null;
+        }
+    }
+
+    /// <summary>Finds the moves that the commands of a goal's solution make, and takes them back.</summary>
+    private ModelGoal Solve(LessonState state)
+    {
+        var palettes = new PaletteSet([Palette]);
+        var run = Walk.Run;
+        var back = Bookmark(state.Step)!;
+        var moves = new List<(string Move, string? Button)>();
+        var isTorn = false;
+        try
+        {
+            foreach (var line in state.Step.Solution.Select(command => command.Line))
+            {
+                var from = run.Now.Number;
+                var (palette, name, given) = Commands.Parse(state.Fill(line), palettes, []);
+                Commands.Execute(palettes.Find(palette, name).Command, given);
+                var button = state.Step.Goal!.Buttons.Any(known => known.Line == line) ? state.Fill(line) : null;
+                var made = run.Now.Path().Skip(from + 1).ToList();
+                moves.AddRange(made.Select((moment, place) => (moment.Move, place == 0 ? button : null)));
+                isTorn |= made.Exists(moment => ModelGoal.IsTorn(run.OfferOf(moment).Step.Value));
+            }
+        }
+        catch (Exception refusal) when (refusal is BadInput or CommandFailed)
+        {
+            moves.Clear(); // The step says so when its solution is shown.
+        }
+
+        back();
+        return new ModelGoal(run, state.Step, moves) { OffersTornTurns = isTorn };
     }
 
     /// <summary>A step that opens a run begins after its first commands with <c>--at-once</c>, which are tried on a copy.</summary>

@@ -28,6 +28,10 @@ internal static class ModelSyntax
         "model take \"n1 crashes\"", "For each pattern in turn, takes the first offer that matches it.",
         [Parameter.Text("steps", "patterns, separated by semicolons"), AtOnce]);
 
+    public static Command Move { get; } = FaultSyntax.Of(
+        "model move \"n1 crashes\"", "Takes exactly one offer, as a click on the stage does.",
+        [Parameter.Text("move", "what model offers lists in square brackets", 4_000)]);
+
     public static Command Deliver { get; } =
         OnMessages("model deliver --except n3", "Delivers messages, the oldest first, until none is left. No timer expires.");
 

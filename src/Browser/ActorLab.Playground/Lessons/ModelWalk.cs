@@ -27,6 +27,8 @@ internal sealed class ModelWalk
 
     public RunCamera Camera { get; }
 
+    public SteeredRun Run => _run;
+
     public void Show(CommandContext c) => ModelWords.ShowState(_run, c);
 
     public void ListOffers(CommandContext c)
@@ -41,6 +43,8 @@ internal sealed class ModelWalk
     }
 
     public void Take(CommandContext c) => Follow(ModelSyntax.PatternsIn(c, "steps").Select(pattern => Find(pattern, c).Move), c);
+
+    public void Move(CommandContext c) => Follow([c.Text("move")], c);
 
     public void Deliver(CommandContext c) => Follow(MovesOnMessages(c, StepKind.Deliver, StepKind.Lost), c);
 
@@ -96,7 +100,7 @@ internal sealed class ModelWalk
     [
         .. _run.Offers.Zip(ModelWords.OfOffers(_run)).OrderBy(pair => pair.First.Step.Value switch
         {
-            var step when step.Torn is not null || step.Boots.Any(boot => boot.Torn is not null) => 2,
+            var step when ModelGoal.IsTorn(step) => 2,
             { Kind: StepKind.Drop or StepKind.Duplicate or StepKind.Crash } => 1,
             _ => 0,
         }),

@@ -23,13 +23,15 @@ internal sealed class SimulatedConsole
 
     public RunCamera Camera { get; }
 
+    public PaletteSet Palettes => _run.Palettes;
+
     private TimeSpan Now => TimeSpan.FromMicroseconds(_run.Now.Scene.Time);
 
     public void Run(string line, Action<Output> write)
     {
         try
         {
-            if (Commands.WordsOf(line) is ["time", ..])
+            if (Commands.WordsOf(line) is ["time", not ("deliver" or "drop" or "duplicate"), ..])
             {
                 var (_, name, given) = Commands.Parse(line, TimeCommands, _run.Subject.Nodes);
                 ControlTime(name, given.WritingTo(write));
@@ -44,6 +46,17 @@ internal sealed class SimulatedConsole
             Wait(BetweenCommands);
             Camera.Conclude(tellsLastTurn: _isPaused);
         }
+    }
+
+    public Action Bookmark()
+    {
+        var back = _run.Bookmark();
+        var wasPaused = _isPaused;
+        return () =>
+        {
+            back();
+            _isPaused = wasPaused;
+        };
     }
 
     public void Wait(TimeSpan time)

@@ -24,7 +24,9 @@ internal sealed class SimulatedLessonHost : BrowserLessonHost
         });
     }
 
-    public override PaletteSet Palettes => new([_model.Palette]);
+    public override PaletteSet Palettes => _console.IsValueCreated ? _console.Value.Palettes : ModelCommands;
+
+    private PaletteSet ModelCommands => new([_model.Palette]);
 
     public override Reel Reel => _model.Reel;
 
@@ -42,13 +44,29 @@ internal sealed class SimulatedLessonHost : BrowserLessonHost
         }
     }
 
+    public override void Pose(LessonState state)
+    {
+        if (state.Step.IsForModel)
+        {
+            _model.Pose(state);
+        }
+        else
+        {
+            _console.Value.Camera.Shoot(note: "");
+        }
+    }
+
+    public override Action? Bookmark(LessonStep step) => step.IsForModel ? _model.Bookmark(step) : _console.Value.Bookmark();
+
+    public override GoalOutlook? Ponder(LessonState state) => _model.Ponder(state);
+
     protected override void Execute(string line, Action<Output> write)
     {
         switch (new LessonCommand(line, 0))
         {
             case { IsForModel: true }:
-                var (palette, name, given) = Commands.Parse(line, Palettes, []);
-                Commands.Execute(Palettes.Find(palette, name).Command, given.WritingTo(write));
+                var (palette, name, given) = Commands.Parse(line, ModelCommands, []);
+                Commands.Execute(ModelCommands.Find(palette, name).Command, given.WritingTo(write));
                 break;
             case { IsForLab: true }:
                 foreach (var output in _lab.Run(CommandLine.Split(line), Report))

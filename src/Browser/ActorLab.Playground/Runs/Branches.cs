@@ -35,7 +35,8 @@ internal abstract class Branches<TMoment>
     {
         if (_branch.ElementAtOrDefault(moment.Number) != moment)
         {
-            Choose(_tips.FindIndex(tip => tip.Path().Contains(moment)));
+            var branch = _tips.FindIndex(tip => tip.Path().Contains(moment));
+            Choose(branch >= 0 ? branch : throw new BadInput("That moment was undone."));
         }
 
         _at = moment.Number;
@@ -58,6 +59,26 @@ internal abstract class Branches<TMoment>
         {
             Grow(from, move);
         }
+    }
+
+    /// <returns>What returns to the moment that is shown now, and forgets all moments that were made meanwhile.</returns>
+    public Action Bookmark()
+    {
+        var tips = _tips.ToList();
+        var (branch, at) = (BranchNumber, _at);
+        return () =>
+        {
+            var known = tips.SelectMany(tip => tip.Path()).ToHashSet();
+            foreach (var moment in known)
+            {
+                moment.Next.RemoveAll(next => !known.Contains(next));
+            }
+
+            _tips.Clear();
+            _tips.AddRange(tips);
+            Choose(branch);
+            _at = at;
+        };
     }
 
     /// <summary>The moment after a move that is new there.</summary>

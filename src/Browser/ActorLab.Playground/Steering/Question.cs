@@ -57,6 +57,15 @@ internal sealed class Question(CheckerSetup checker, IReadOnlyList<string> moves
             : $"No property can break: {Explored(result)}.");
     }
 
+    /// <summary>The shortest way to a violation of one safety property. The answer holds if there is none.</summary>
+    public Answer WayToBreak(Property.Always property)
+    {
+        var (result, way) = Search(checker, [property.Name]);
+        return result.Counterexample is null
+            ? Unfinished(result, "it did not break") ?? new Answer(true, $"It cannot break: {Explored(result)}.")
+            : new Answer(false, $"{property.Name} can break.") { Way = way };
+    }
+
     /// <summary>Which values can still be decided.</summary>
     public Answer WhichValues()
     {

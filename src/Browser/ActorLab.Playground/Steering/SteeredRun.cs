@@ -104,6 +104,9 @@ internal sealed class SteeredRun : Run, IFaultHost
         return Task.FromResult(new Injected());
     }
 
+    /// <summary>The step that has led to a moment.</summary>
+    public Offer OfferOf(Moment moment) => _offers[moment.Before!.Scene].First(offer => offer.Move == moment.Move);
+
     /// <summary>Takes the first step on offer that is wanted.</summary>
     /// <returns>False if none is.</returns>
     public bool TryTake(Func<StoryStep, bool> isWanted)

@@ -24,6 +24,7 @@ export class LabLesson extends HTMLElement {
   #running;
   /** For the steps that run in the checker. It is shown instead of the nodes. */
   #stage = new LessonStage(number => this.#shotAt(number));
+  #asksHint = false;
   #lab;
 
   /** @param {import("./lab-backend.js").LabBackend} lab */
@@ -32,7 +33,7 @@ export class LabLesson extends HTMLElement {
     this.#lab = lab;
     this.className = "lesson panel";
     this.hidden = true;
-    this.#stage.view.side.hidden = true;
+    this.#stage.backend.move = move => this.#send("move", { move });
   }
 
   /** The prompt and other pages move the lesson too, and so does a command of the step that the student gives by hand. */
@@ -69,7 +70,10 @@ export class LabLesson extends HTMLElement {
     spotlight(shown?.look ?? []);
     if (!shown || JSON.stringify([before?.title, before?.shots]) === JSON.stringify([shown.title, shown.shots])) return;
     this.#stage.backend.forget();
-    this.#stage.show(shown, true).catch(error => this.querySelector("[role=alert]")?.replaceChildren(messageOf(error)));
+    const isMove = before?.number === shown.number && before.goal && shown.goal?.moves === before.goal.moves + 1;
+    this.#stage.show(shown, shown.phase === "goal" && !isMove ? undefined : { from: isMove ? before.shots?.to : undefined })
+      .then(() => this.#stage.goal.show(shown.goal ? { ...shown, goal: { ...shown.goal, buttons: [] } } : undefined))
+      .catch(error => this.querySelector("[role=alert]")?.replaceChildren(messageOf(error)));
   }
 
   async #refresh() {
@@ -80,13 +84,14 @@ export class LabLesson extends HTMLElement {
     this.opener.hidden = false;
     this.hidden = !data.lesson;
     const interrupt = this.#running && (() => this.#running?.abort());
-    if (data.lesson) showLesson(this, data.lesson, (command, values) => this.#send(command, values), interrupt);
+    if (data.lesson) showLesson(this, data.lesson, (command, values) => this.#send(command, values), this.#asksHint, interrupt);
   }
 
   /** @type {(command: string, values?: Values) => Promise<string | undefined>} Resolves to its refusal. */
   async #send(command, values = {}) {
     const own = new AbortController();
-    if (command === "next") this.#running ??= own;
+    this.#asksHint = command === "hint";
+    if (command === "next" || command === "move") this.#running ??= own;
     const done = this.#call(command, values, own.signal);
     this.#refresh();
     const { error } = await done;

@@ -49,7 +49,7 @@ function cardOf(topic, progress) {
   return entry([name, title, opens, idea, lessons, aliases, algorithm?.aliases, paper, summary, scenarios],
     topicLink(topic, paper),
     make("div", { class: "ways" },
-      way(unfinished ? "Tour" : "✓ Tour", lessons.length > 0 && `#lesson/${unfinished ?? lessons[0]}`),
+      way(unfinished ? "Learn" : "✓ Learn", lessons.length > 0 && `#lesson/${unfinished ?? lessons[0]}`),
       way("Be the network", algorithm && `#steer/${opens}`),
       way(puzzlesLabel(topic, progress), puzzlesOf(topic).length > 0 && `#puzzles/${name}`),
       way("Read", chapterOf(lessons[0]))));

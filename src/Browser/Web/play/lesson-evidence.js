@@ -9,6 +9,8 @@ import { textOf } from "../run/output.js";
 
 /** In letters. */
 const ONE_LINE = 70;
+/** Lines or tables of the reply to a move. */
+const MAX_REPLY = 3;
 
 /** @param {Cell[]} cells The first cell of a command's output is its mark, or a blank. */
 const isMarked = ([first = ""]) => textOf(first) === "▶";
@@ -36,9 +38,10 @@ export class LessonEvidence {
 
   /** @param {Lesson} lesson A step without pictures shows all its output in their place. */
   show(lesson) {
-    const { shots, phase, isStepped, transcript } = lesson;
+    const { shots, phase, isStepped, transcript, goal } = lesson;
     this.#lesson = { ...lesson, phase: "ready" };
     if (!shots || phase === "missed") put(this.element, transcriptOf(this.#lesson));
+    else if (goal?.moves) put(this.element, !isStepped && transcriptOf({ ...lesson, transcript: transcript.slice(1, 1 + MAX_REPLY) }));
     else put(this.element, phase === "seen" && !isStepped && transcriptOf({ ...lesson, transcript: markedIn(transcript) }));
     this.element.firstElementChild?.scrollTo(0, this.element.firstElementChild.scrollHeight);
   }

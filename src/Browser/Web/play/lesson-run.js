@@ -10,8 +10,10 @@ import { index } from "./site.js";
  */
 
 export class LessonRun {
-  /** @type {Lesson[]} The latest state of each step so far, and then that of the end. */
-  states;
+  /** @type {Lesson} */
+  latest;
+  /** @type {Map<number, Lesson>} By its number, how each earlier step of this pass has ended. */
+  earlier = new Map();
   /** @type {(text: string) => void} */
   onProgress = () => {};
   isStarting = true;
@@ -24,15 +26,11 @@ export class LessonRun {
   constructor(file) {
     const use = { do: "use", holders: index.holders };
     this.#file = file;
-    this.states = [file.first];
+    this.latest = file.first;
     this.#answered = [use, { do: "lesson", command: "start", source: file.source }];
     this.#engine = new Engine(file.packs, () => this.#answered);
     // If the engine cannot start, the first step says so.
     this.#engine.ask(use).then(() => { this.isStarting = false; }, () => {});
-  }
-
-  get latest() {
-    return this.states[this.states.length - 1];
   }
 
   stop() {
@@ -44,24 +42,35 @@ export class LessonRun {
     return (number === 0 && this.#file.shot) || await this.#engine.ask({ do: "lesson", command: "shot", number });
   }
 
-  /** @param {number | null} [choice] A kept answer that no longer fits the step is left out. */
-  async run(choice) {
-    const { phase, choices } = this.latest;
-    const letter = phase === "predict" && typeof choice === "number" && choice in choices ? letterOf(choice) : undefined;
-    const state = await this.#ask({ command: "run", letter });
-    this.states[this.states.length - 1] = state;
+  /** @returns {Promise<import("../run/backend.js").Palette[]>} */
+  async palettes() {
+    return (await this.#engine.ask({ do: "lesson", command: "palettes" })).palettes;
+  }
+
+  /** @param {number} step Begins anew there. The numbers of the pictures get a new meaning. */
+  async startAt(step) {
+    await this.ask({ command: "start", source: this.#file.source, step });
+    this.#answered.splice(1, this.#answered.length - 2);
+    this.earlier.clear();
+  }
+
+  /** @param {number} [choice] Runs the step, sets the stage of its goal, or shows that goal's solution. */
+  run(choice) {
+    return this.ask({ command: "run", letter: choice === undefined ? undefined : letterOf(choice) });
   }
 
   async advance() {
-    this.states.push(await this.#ask({ command: "advance" }));
+    const ended = this.latest;
+    await this.ask({ command: "advance" });
+    this.earlier.set(ended.number, ended);
   }
 
-  /** @type {(fields: Record<string, unknown>) => Promise<Lesson>} */
-  async #ask(fields) {
+  /** @param {Record<string, unknown>} fields */
+  async ask(fields) {
     const request = { do: "lesson", ...fields };
     const state = await this.#engine.ask(request, { onProgress: text => this.onProgress(text) });
     this.isStarting = false;
     this.#answered.push(request);
-    return state;
+    this.latest = state;
   }
 }

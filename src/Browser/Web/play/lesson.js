@@ -1,68 +1,75 @@
-// A lesson as a tour: one thought beside the stage. It stays open while the reader explores, until another lesson is opened.
+// A lesson as levels: one thought or goal above the stage. It stays open while the reader explores, until another lesson is opened.
 import { button, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
+import { WAIT } from "../run/goal-controls.js";
 import { LessonStage } from "../run/lesson-stage.js";
-import { prose, thoughtOf } from "../run/lesson-view.js";
-import { spotlight } from "../run/spotlight.js";
+import { moreMenu } from "../run/more.js";
+import { pointAt, spotlight } from "../run/spotlight.js";
 import { Stopped } from "./engine.js";
 import { LessonEvidence } from "./lesson-evidence.js";
 import { LessonRun } from "./lesson-run.js";
+import { explanationOf, screenOf, writerFor } from "./lesson-screen.js";
+import { dotsOf, levelOf, openLevels } from "./levels.js";
 import { addressOf } from "./links.js";
 import { waysOnFrom } from "./onward.js";
+import { stepIn } from "./paths.js";
 import { keepProgress, readProgress } from "./progress.js";
 import { index, loadJson } from "./site.js";
 
 /** @typedef {import("../run/lesson-view.js").Lesson} Lesson */
+/** @typedef {"waiting" | "playing"} Activity */
 
 /** A step that runs by itself first leaves this much time to read. */
 const READING_MS_PER_LETTER = 25;
 
 class Tour {
-  #panel = make("section", { "class": "lesson panel", "aria-label": "Lesson" });
-  #status = make("p", { role: "alert", class: "hint" });
+  element = make("section", { "class": "lesson level", "aria-label": "Lesson" });
+  #words = make("div", { "class": "screen", "aria-live": "polite" });
+  #status = make("p", { role: "alert" });
+  #foot = make("div", { class: "steer" });
   #evidence = new LessonEvidence();
-  /** The index of the state that is shown. */
-  #place = 0;
+  #explorer = button("Explore from here", () => this.#explore());
+  /** @type {Lesson | undefined} An earlier step, if the reader has gone back. */
+  #earlier;
+  /** A step that only shows something has two screens. Whether the second is shown. */
+  #isExplained = false;
+  #hasHinted = false;
   /** Counts the reader's actions. One that has been overtaken draws nothing more. */
   #actions = 0;
-  #file;
+  #more;
   #run;
   #stage;
 
   /** @param {import("./lesson-run.js").LessonFile} file */
   constructor(file) {
     this.name = file.first.name;
-    this.#file = file;
     this.#run = new LessonRun(file);
+    this.#run.onProgress = text => this.#tell(this.#run.isStarting ? undefined : text.includes(" so far") && text);
     this.#stage = new LessonStage(number => this.#run.shotAt(number));
-    this.element = this.#stage.view;
-    this.element.side.append(this.#panel);
-    this.#stage.controls.before(this.#evidence.element);
-    this.#stage.controls.append(this.#evidence.opener);
+    this.#stage.backend.move = line => this.#move(line);
+    const { view, again, source } = this.#stage;
+    view.centre.append(this.#evidence.element);
+    this.#more = moreMenu(again, view.state.opener, this.#evidence.opener, this.#explorer,
+      button("Start over", () => this.#act(() => this.#startAt(1))), source);
+    put(this.element, this.#words, this.#status, view, this.#foot);
     // The second half of a double click on "Next" would give away the next question.
-    this.#panel.addEventListener("click", event => {
-      if (event.detail > 1 && this.#lesson.phase === "predict") event.stopPropagation();
+    this.#foot.addEventListener("click", event => {
+      if (event.detail > 1 && ["predict", "goal"].includes(this.#lesson.phase) && event.target === this.#forward) event.stopPropagation();
     }, { capture: true });
   }
 
   get #lesson() {
-    return this.#run.states[this.#place];
+    return this.#earlier ?? this.#run.latest;
   }
 
-  /** Runs again the steps that the reader took on an earlier visit. */
-  begin() {
-    const answers = readProgress().lessons[this.name]?.answers ?? [];
-    const run = this.#run;
-    return this.#act(async () => {
-      for (const [place, answer] of answers.slice(0, run.latest.steps).entries()) {
-        this.#draw(run.latest, "waiting");
-        put(this.#status, `Returning to where you were: step ${place + 1} of ${answers.length}…`);
-        await run.run(answer);
-        if (run.latest.number < run.latest.steps) await run.advance();
-        this.#place = run.states.length - 1;
-      }
-      await this.#enter(run.states.length - 1);
-    });
+  get #forward() {
+    return /** @type {HTMLElement | null} */ (this.#foot.querySelector(".forward"));
+  }
+
+  /** @param {number} [level] From 1. Without it, the reader returns to the step of an earlier visit. */
+  begin(level) {
+    const step = this.#run.latest.levels[(level ?? 0) - 1]?.first ?? stepIn(this.name, readProgress());
+    return this.#act(() => step === 1 && this.#actions === 1 ? this.#enter() : this.#startAt(step));
   }
 
   close() {
@@ -74,7 +81,13 @@ class Tour {
     if (this.element.isConnected) spotlight(lesson.phase === "finished" ? [] : lesson.look);
   }
 
-  /** @param {() => Promise<unknown>} work */
+  /** @type {(text: unknown, kind?: string) => void} */
+  #tell(text, kind = "hint") {
+    this.#status.className = kind;
+    put(this.#status, text);
+  }
+
+  /** @type {(work: () => Promise<unknown>) => Promise<boolean>} Resolves to whether it has worked, and was not overtaken. */
   async #act(work) {
     const action = ++this.#actions;
     let trouble = "";
@@ -83,125 +96,205 @@ class Tour {
     } catch (error) {
       if (!(error instanceof Stopped)) trouble = messageOf(error);
     }
-    if (action !== this.#actions) return;
+    if (action !== this.#actions) return false;
     this.#draw(this.#lesson);
-    put(this.#status, trouble || this.#lesson.note);
+    this.#tell(trouble || this.#lesson.note, "bad");
+    return !trouble;
   }
 
-  /** @param {number} place A step that asks nothing of the reader runs at once. */
-  async #enter(place) {
-    this.#place = place;
-    const action = this.#actions;
-    const { phase, challenge, say } = this.#lesson;
+  /** @param {number} step */
+  async #startAt(step) {
     this.#draw(this.#lesson, "waiting");
-    await this.#stage.show(this.#lesson, false);
-    if (action !== this.#actions) return;
-    if (phase === "ready" && !challenge) await this.#runStep(null, say.length * READING_MS_PER_LETTER);
+    this.#stage.backend.pause();
+    await this.#run.startAt(step);
+    this.#stage.backend.forget();
+    this.#earlier = undefined;
+    this.#keep();
+    await this.#enter();
   }
 
-  /** @param {number | null} answer The explanation waits until the stage has shown what happens. */
-  async #runStep(answer = null, delay = 0) {
-    /** @type {Lesson} */
-    const running = { ...this.#lesson, phase: "running", answer };
-    this.#draw(running, "waiting");
-    this.#run.onProgress = text => put(this.#status, text);
+  /** Shows a step. One that asks no question runs at once, up to its goal if it has one. */
+  async #enter() {
+    const action = this.#actions;
+    const { phase, goal, say, shots } = this.#lesson;
+    this.#isExplained = false;
+    this.#hasHinted = false;
+    this.#draw(this.#lesson, "waiting");
+    if (!goal || phase !== "ready" || shots?.to === 0) await this.#stage.show(this.#lesson);
+    if (action !== this.#actions) return;
+    if (phase === "ready" && !goal) return this.#runStep(undefined, say.length * READING_MS_PER_LETTER);
+    if (phase !== "ready") return;
+    await this.#run.run();
+    await this.#stage.show(this.#lesson);
+    await this.#offerCommands(this.#lesson);
+  }
+
+  /** @param {Lesson} lesson */
+  async #offerCommands({ goal, isStepped }) {
+    const allowed = isStepped ? [] : goal?.allowed ?? [];
+    const { backend } = this.#stage;
+    const palettes = allowed.length > 0 ? await this.#run.palettes() : [];
+    backend.palettes = palettes.map(({ name, commands }) =>
+      ({ name, commands: commands.filter(command => allowed.includes(name) || allowed.includes(`${name} ${command.name}`)) }));
+    if (allowed.length > 0) await this.#stage.show(this.#lesson);
+  }
+
+  /** @param {number} [answer] The explanation waits until the stage has shown what happens. */
+  async #runStep(answer, delay = 0) {
+    const before = { ...this.#lesson, answer: answer ?? null };
+    this.#draw(before, "waiting");
     await this.#run.run(answer);
-    if (answer !== null) this.#keep();
-    this.#draw(running, "playing");
-    await this.#stage.show(this.#lesson, true, delay);
+    this.#draw(before, "playing");
+    // The solution of a goal begins where the reader's moves were taken back.
+    const from = before.goal && before.shots ? before.shots.to + Math.sign(before.goal.moves) : undefined;
+    await this.#stage.show(this.#lesson, { delay, from: from && Math.min(from, this.#lesson.shots?.to ?? 0) });
+  }
+
+  /** @param {string} line */
+  async #move(line) {
+    const before = this.#lesson;
+    if (this.element.dataset.phase !== "goal") return;
+    const hasMoved = await this.#act(async () => {
+      this.#draw(before, "waiting");
+      await this.#run.ask({ command: "move", line });
+      this.#draw(before, "playing");
+      await this.#stage.show(this.#lesson, { from: before.shots?.to, isBrisk: true });
+    });
+    if (hasMoved && this.#lesson.phase === "goal" && before.isStepped) await this.#ponder();
+  }
+
+  /** The reader can go on meanwhile. Resolves to the goal, unless another action has come between. */
+  async #ponder() {
+    const action = this.#actions;
+    await this.#run.ask({ command: "ponder" }).catch(() => {});
+    if (action !== this.#actions) return undefined;
+    const { phase, goal } = this.#lesson;
+    if (phase !== "goal") this.#draw(this.#lesson);
+    else if (goal?.deadEnd) this.#tell(`${goal.deadEnd} Undo a move.`, "dead-end");
+    return phase === "goal" ? goal : undefined;
+  }
+
+  /** The first hint is in words. Later ones mark a move. */
+  async #hint() {
+    const hint = this.#lesson.goal?.hint;
+    const write = writerFor(this.#stage.backend);
+    if (hint && !this.#hasHinted) {
+      this.#hasHinted = true;
+      return this.#tell([write(hint), make("span", { class: "dim" }, " Press Hint again to see a move.")], "hinted");
+    }
+    const goal = await this.#ponder();
+    if (!goal || goal.deadEnd) return;
+    if (!goal.next) return this.#tell("No way from here is known. Undo a move, or try on.", "hinted");
+    this.#stage.goal.point(goal.next);
+    this.#tell(goal.next === WAIT ? "Let some time pass." : "Click what is marked.", "hinted marked");
+  }
+
+  async #undo() {
+    this.#draw(this.#lesson, "waiting");
+    await this.#run.ask({ command: "undo" });
+    await this.#stage.show(this.#lesson);
   }
 
   async #next() {
-    if (this.#lesson === this.#run.latest) {
+    const { number, goal, question, why } = this.#lesson;
+    if (why && !goal && !question && !this.#isExplained) {
+      this.#isExplained = true;
+      return;
+    }
+    if (this.#earlier) {
+      this.#earlier = this.#run.earlier.get(number + 1);
+    } else {
       this.#draw(this.#lesson, "waiting");
       await this.#run.advance();
       this.#keep();
     }
-    await this.#enter(this.#place + 1);
+    await this.#enter();
   }
 
-  #startOver() {
-    this.close();
-    this.#stage.backend.forget();
-    this.#run = new LessonRun(this.#file);
-    this.#keep(true);
-    return this.#enter(0);
+  async #back() {
+    const { number, phase } = this.#lesson;
+    const wanted = phase === "finished" ? number : number - 1;
+    if (this.#isExplained) {
+      this.#isExplained = false;
+    } else if (this.#run.earlier.has(wanted)) {
+      this.#earlier = this.#run.earlier.get(wanted);
+      await this.#enter();
+    } else {
+      await this.#startAt(wanted);
+    }
   }
 
-  /** The answers to later steps stay, since the reader may have interrupted the return to them. */
-  #keep(startsOver = false) {
-    const hasEnded = this.#run.latest.phase === "finished";
-    const given = this.#run.states.filter(({ phase }) => phase === "seen" || phase === "missed").map(state => state.answer ?? null);
+  #keep() {
+    const { phase, number } = this.#run.latest;
     keepProgress(progress => {
-      const kept = progress.lessons[this.name];
-      const answers = hasEnded || startsOver ? [] : [...given, ...kept?.answers?.slice(given.length) ?? []];
-      progress.lessons[this.name] = { answers, isFinished: hasEnded || kept?.isFinished };
+      const kept = progress.lessons[this.name] ?? { answers: [] };
+      progress.lessons[this.name] = { ...kept, step: phase === "finished" ? 1 : number, isFinished: phase === "finished" || kept.isFinished };
       progress.lastLesson = this.name;
     });
   }
 
-  /** @param {string | null} [goal] Opens the moment that is shown as a run of its own, which leads back here. */
-  async #explore(goal) {
+  /** Opens the moment that is shown as a run of its own, which leads back here. */
+  async #explore() {
     const { backend, view } = this.#stage;
-    const lesson = { name: this.name, goal: goal ?? undefined };
     backend.pause();
-    history.pushState({ lesson }, "", await addressOf({ saved: backend.frame?.play?.saved, hidesFigure: Boolean(view.state.hidden) }));
+    const address = await addressOf({ saved: backend.frame?.play?.saved, hidesFigure: Boolean(view.state.hidden) });
+    history.pushState({ lesson: { name: this.name } }, "", address);
     dispatchEvent(new HashChangeEvent("hashchange"));
   }
 
-  /** @type {(lesson: Lesson, activity?: "waiting" | "playing") => void} */
+  /** @type {(lesson: Lesson, activity?: Activity) => void} */
   #draw(lesson, activity) {
-    const { title, number, steps, phase, challenge } = lesson;
-    const hadFocus = this.#panel.contains(document.activeElement);
-    const kinds = this.#stage.backend.scenario?.traits?.messages;
-    const isOpen = !activity && (phase === "predict" || phase === "ready");
-    const body = make("div", { class: "scroll", tabindex: 0 }, phase === "finished" ? this.#ending(lesson) : [
-      thoughtOf(activity ? { ...lesson, phase: "running" } : lesson, choice => this.#act(() => this.#runStep(choice)), kinds),
-      isOpen && challenge && make("p", { class: "challenge" }, prose(challenge, kinds), " ", button("Try it yourself", () => this.#explore(challenge))),
-    ]);
-    put(this.#status, activity === "waiting" && this.#run.isStarting && "Starting .NET in your browser…");
-    put(this.#panel,
-      make("div", { class: "head" }, make("h2", {}, title), make("span", { class: "hint" }, `Step ${number} of ${steps}`),
-        button("Start over", () => this.#act(() => this.#startOver()), { class: "hint" })),
-      make("progress", { "max": steps, "value": number, "aria-label": "Progress" }), body, this.#status,
-      make("div", { class: "head" }, this.#buttons(lesson, activity)));
-    this.#panel.dataset.phase = activity ?? phase;
+    const { phase, goal, question, shots } = lesson;
+    const hadFocus = this.element.contains(document.activeElement);
+    const write = writerFor(this.#stage.backend);
+    const isExplained = phase === "seen" && Boolean(goal || question || this.#isExplained);
+    const predict = !activity && phase === "predict" ? (/** @type {number} */ choice) => this.#act(() => this.#runStep(choice)) : undefined;
+    if (phase === "finished") put(this.#words, make("h2", {}, "The lesson is done."), waysOnFrom(this.name, lesson.next));
+    else put(this.#words, isExplained ? explanationOf(lesson, write) : screenOf(lesson, write, predict));
+    this.#tell(activity === "waiting" && this.#run.isStarting && "Starting .NET in your browser…");
+    put(this.#foot, this.#footOf(lesson, activity));
+    Object.assign(this.element.dataset, { phase: activity ?? phase, step: lesson.number });
+    this.#explorer.disabled = !shots;
+    this.#stage.goal.show(activity && !goal ? undefined : lesson);
     this.#evidence.show(lesson);
     this.highlight(lesson);
-    if (phase === "seen") body.scrollTop = body.scrollHeight;
-    if (hadFocus) /** @type {HTMLElement} */ (this.#panel.querySelector(".primary") ?? body).focus({ preventScroll: true });
+    if (hadFocus && !this.element.contains(document.activeElement)) this.#foot.querySelector("button")?.focus({ preventScroll: true });
+    if (hadFocus && phase === "seen") this.#forward?.focus({ preventScroll: true });
   }
 
-  /** @param {Lesson} lesson */
-  #ending({ summary, next }) {
-    return [
-      make("h3", {}, "The end"), make("p", {}, summary),
-      waysOnFrom(this.name, next),
-      make("p", {}, "To take this lesson on your own machine: ", make("code", {}, `lab learn ${this.name}`)),
-    ];
-  }
-
-  /** @type {(lesson: Lesson, activity?: "waiting" | "playing") => unknown} */
-  #buttons({ phase, shots }, activity) {
-    /** @type {(label: string, work: () => Promise<unknown>, kind?: string) => Element} */
-    const forward = (label, work, kind = "primary") => button(label, () => this.#act(work), { "class": kind, "aria-keyshortcuts": "ArrowRight" });
+  /** @type {(lesson: Lesson, activity?: Activity) => unknown} */
+  #footOf(lesson, activity) {
+    const { phase, number, levels, goal, why, question } = lesson;
+    const level = levelOf(lesson);
+    const endsLevel = number === levels[level].last && level + 1 < levels.length && Boolean(goal || question || !why || this.#isExplained);
     const isBusy = activity === "waiting";
+    /** @type {(label: string, work: () => Promise<unknown>, kind?: string) => Element} */
+    const forward = (label, work, kind = "") =>
+      button(label, () => this.#act(work), { "class": `forward ${kind}`, "aria-keyshortcuts": phase !== "goal" && "ArrowRight" });
     const ways = {
-      waiting: () => make("button", { disabled: "" }, "Running…"),
+      waiting: () => button("Stop waiting", () => this.#run.stop(), { class: "patient" }),
       running: () => undefined,
-      playing: () => forward("Skip to the result", () => this.#stage.show(this.#lesson, false), ""),
-      predict: () => forward("Just show me", () => this.#runStep(), ""),
-      ready: () => forward("Show me", () => this.#runStep()),
+      playing: () => forward("Skip to the result", () => this.#stage.show(this.#lesson)),
+      predict: () => forward("Just show me", () => this.#runStep()),
+      ready: () => forward("Run", () => this.#enter(), "primary"),
+      goal: () => forward("Show me", () => this.#runStep()),
       missed: () => forward("Skip this step", () => this.#next()),
-      seen: () => forward("Next", () => this.#next()),
+      seen: () => forward(endsLevel ? "Next level" : "Next", () => this.#next(), "primary"),
       finished: () => make("a", { href: "#" }, "All lessons"),
     };
     return [
-      button("Back", () => this.#act(() => this.#enter(this.#place - 1)), { "disabled": isBusy || this.#place === 0, "aria-keyshortcuts": "ArrowLeft" }),
-      ways[activity ?? phase](),
-      isBusy
-        ? button("Stop waiting", () => this.#run.stop(), { class: "explore" })
-        : button("Explore from here", () => this.#explore(), { class: "explore", disabled: !shots }),
+      make("div", { class: "buttons" },
+        button("Back", () => this.#act(() => this.#back()),
+          { "disabled": isBusy || (number === 1 && phase !== "finished" && !this.#isExplained), "aria-keyshortcuts": "ArrowLeft" }),
+        phase === "goal" && [
+          button("Undo", () => this.#act(() => this.#undo()), { "disabled": Boolean(activity) || !goal?.canUndo, "aria-keyshortcuts": "u" }),
+          button("Hint", () => this.#hint(), { "disabled": Boolean(activity), "aria-keyshortcuts": "i" }),
+        ]),
+      make("div", { class: "buttons place" },
+        button(levels.length > 1 ? `Level ${level + 1}: ${levels[level].title} ▾` : `${lesson.title} ▾`,
+          () => openLevels(lesson, step => this.#act(() => this.#startAt(step))), { disabled: isBusy }),
+        dotsOf(lesson)),
+      make("div", { class: "buttons" }, ways[activity ?? phase](), this.#more),
     ];
   }
 }
@@ -211,24 +304,26 @@ let tour;
 
 /**
  * @param {Element} room
- * @param {string} typed The lesson's name, in any case.
+ * @param {string[]} address The lesson's name, and perhaps the number of a level.
  * @param {AbortSignal} left Aborted when the reader goes elsewhere.
  */
-export async function openLesson(room, typed, left) {
-  const name = typed.toLowerCase();
+export async function openLesson(room, [name = "", level], left) {
   if (!index.lessons.some(known => known.name === name)) throw new Error(`The playground has no lesson called “${name.slice(0, 60)}”.`);
   /** @type {import("./lesson-run.js").LessonFile} */
   const file = await loadJson(`lessons/${name}.json`);
   if (left.aborted) return;
-  if (tour?.name !== name) {
+  const isNew = tour?.name !== name;
+  if (!tour || isNew) {
     tour?.close();
     tour = new Tour(file);
-    tour.begin();
   }
+  if (isNew || level) tour.begin(Number(level) || undefined);
+  if (level) history.replaceState(history.state, "", `#lesson/${name}`); // A reload returns to the reader's step.
   const { element } = tour;
   left.addEventListener("abort", () => {
     element.remove();
     spotlight([]);
+    pointAt([]);
   });
   document.title = `${file.first.title} · ActorLab playground`;
   room.append(element);

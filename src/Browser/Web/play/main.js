@@ -34,7 +34,7 @@ class Playground {
   #front = new Gallery();
   #page = make("div", { "class": "document", "data-empty": "Loading…" });
   #lesson = make("div", { class: "classroom stack" });
-  #detour = new LessonDetour(this.#player.backend);
+  #detour = new LessonDetour();
   #history = new RunHistory(this.#player.backend);
   #isEmbedded = new URLSearchParams(location.search).has("embed");
   #leaving = new AbortController();
@@ -88,7 +88,7 @@ class Playground {
     this.#akka?.reset();
     this.#detour.show(history.state.lesson);
     try {
-      if (kind === "lesson") return await this.#openLesson(parts.join("/"), left);
+      if (kind === "lesson") return await this.#openLesson(parts, left);
       const loadPage = PAGES.get(kind);
       if (loadPage) {
         this.#show(this.#page);
@@ -106,14 +106,15 @@ class Playground {
     if (!left.aborted) this.#show(this.#front);
   }
 
-  /** @type {(name: string, left: AbortSignal) => Promise<void>} */
-  async #openLesson(name, left) {
+  /** @type {(address: string[], left: AbortSignal) => Promise<void>} */
+  async #openLesson(address, left) {
+    const [name = ""] = address;
     const { openLesson } = await import("./lesson.js");
     if (left.aborted) return;
     this.#show(this.#lesson);
     this.#tabs.lesson = name;
-    this.#tabs.show("Tour", [topic => topic.lessons?.includes(name)]);
-    await openLesson(this.#lesson, name, left);
+    this.#tabs.show("Learn", [topic => topic.lessons?.includes(name)]);
+    await openLesson(this.#lesson, address, left);
   }
 
   /** @type {(page: import("./types.js").Page) => void} */
@@ -145,7 +146,7 @@ class Playground {
     }
     const showsFigure = isShared || this.#isEmbedded ? !link.hidesFigure : undefined;
     this.#show(this.#player);
-    this.#tabs.show(link.puzzle ? "Puzzles" : "Explore", tests, this.#player.codeOpener);
+    this.#tabs.show(link.puzzle ? "Learn" : "Explore", tests, this.#player.codeOpener);
     return this.#player.open(link, { codeKey: link.edits && hashOf(location.hash), resumes, showsFigure });
   }
 

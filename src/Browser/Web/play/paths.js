@@ -19,12 +19,22 @@ export function nextOn({ lessons }, progress, from = "") {
   return [...ahead, ...lessons].find(lesson => !progress.lessons[lesson]?.isFinished);
 }
 
+/** @type {(lesson: string, progress: Progress) => number} Where the reader goes on. A place of 0.5.0 becomes one that is as far along. */
+export function stepIn(lesson, progress) {
+  const { step, answers = [] } = progress.lessons[lesson] ?? {};
+  const { steps = 1, releasedSteps = steps, levels = [1] } = index.lessons.find(known => known.name === lesson) ?? {};
+  if (Number.isInteger(step)) return Math.min(Math.max(1, Number(step)), steps);
+  const asFar = Math.min(Math.floor(answers.length * steps / releasedSteps) + 1, steps);
+  return levels.length > 1 ? Math.max(...levels.filter(first => first <= asFar)) : asFar;
+}
+
 /** @type {(lesson: string, progress: Progress) => string | undefined} */
 export function placeIn(lesson, progress) {
   const place = progress.lessons[lesson];
-  const steps = index.lessons.find(known => known.name === lesson)?.steps;
-  if (steps && place?.answers.length) return `step ${Math.min(place.answers.length + 1, steps)} of ${steps}`;
-  return place?.isFinished ? "finished" : undefined;
+  const { steps, levels = [] } = index.lessons.find(known => known.name === lesson) ?? {};
+  const step = stepIn(lesson, progress);
+  if (step === 1 && (place?.step !== undefined || !place?.answers.length)) return place?.isFinished ? "finished" : undefined;
+  return levels.length > 1 ? `level ${levels.filter(first => first <= step).length} of ${levels.length}` : `step ${step} of ${steps}`;
 }
 
 /** @param {Progress} progress Gives a link to where the reader stopped, if there is such a place. */

@@ -3,7 +3,8 @@
 const KEY = "actorlab.progress.1";
 
 /**
- * @typedef {{answers: (number | null)[], isFinished?: boolean}} Place The prediction for each step that has run. Null is none.
+ * @typedef {{answers: (number | null)[], step?: number, isFinished?: boolean}} Place The step is where the reader goes on.
+ *   Version 0.5.0 has no step, but an answer for each step that had run, and its lessons had other steps.
  * @typedef {{lessons: Record<string, Place>, puzzles: string[], lastLesson?: string, path?: string}} Progress
  */
 

@@ -40,5 +40,5 @@ export async function pageOf([name]) {
       "and which node crashes, until a promise is broken. If you are stuck, ask which rule is missing."),
     topics.map(topic => [!name && make("h3", {}, topic.title), topic.name === AKKA ? ofAkka : listOf(topic, puzzles)]),
     name && make("p", {}, make("a", { href: "#puzzles" }, "The puzzles of all topics")));
-  return { title, element, tab: "Puzzles", isOf: topic => topic.name === name };
+  return { title, element, tab: "Learn", isOf: topic => topic.name === name };
 }

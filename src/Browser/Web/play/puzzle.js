@@ -1,8 +1,9 @@
 // <run-puzzle> poses a mutant as a puzzle: break its property in as few steps as the checker needs.
 import { button, make, onEvent, put, update } from "../base/dom.js";
 import { counted } from "../base/words.js";
+import { waysOnFrom } from "./onward.js";
 import { keepProgress } from "./progress.js";
-import { allTopics, featuredOf, puzzleAddress, puzzleTitle, testsForRun } from "./topics.js";
+import { allTopics, featuredOf, lessonOfPuzzles, puzzleAddress, puzzleTitle, testsForRun } from "./topics.js";
 
 /** @typedef {import("./types.js").Puzzle} Puzzle */
 
@@ -14,7 +15,9 @@ function linkAfter(name) {
   const topic = testsForRun(name).map(test => allTopics().find(test)).find(Boolean);
   const featured = topic ? featuredOf(topic) : [];
   const next = featured.includes(name) && featured[featured.indexOf(name) + 1];
-  if (next) return make("a", { href: puzzleAddress(next) }, `Next: ${puzzleTitle(next)}`);
+  const lesson = topic && featured.includes(name) && lessonOfPuzzles(topic);
+  if (next) return make("a", { href: puzzleAddress(next) }, `Next level: ${puzzleTitle(next)}`);
+  if (lesson) return make("div", {}, waysOnFrom(lesson));
   return make("a", { href: `#puzzles/${topic?.name ?? ""}` }, "More puzzles");
 }
 
@@ -82,7 +85,7 @@ export class RunPuzzle extends HTMLElement {
     if (result) this.#reveal();
     put(this.#hintLine);
     update(this, [name, result, isSolved], () => [make("h2", {}, puzzleTitle(name)), result ? [
-      make("p", {}, make("b", {}, isSolved ? "Solved: " : "Shown: "), result, !isSolved && " To solve it yourself, open it again under Puzzles."),
+      make("p", {}, make("b", {}, isSolved ? "Solved: " : "Shown: "), result, !isSolved && " To solve it yourself, open it again under Learn."),
       linkAfter(name),
     ] : [
       make("p", {}, goal, claim && ` The promise: ${claim}`),

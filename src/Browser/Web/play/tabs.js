@@ -1,4 +1,4 @@
-// <topic-tabs> names the open topic in the header, and leads to its tour, run, puzzles, code and chapter.
+// <topic-tabs> names the open topic in the header, and leads to its lesson, run, code and chapter.
 import { make, put } from "../base/dom.js";
 import { AKKA } from "./site.js";
 import { allTopics, chapterOf, puzzlesOf } from "./topics.js";
@@ -17,7 +17,7 @@ export class TopicTabs extends HTMLElement {
   }
 
   /**
-   * @param {"Tour" | "Explore" | "Puzzles" | "Read"} current
+   * @param {"Learn" | "Explore" | "Read"} current
    * @param {import("./topics.js").TopicTest[]} tests Topics share lessons and runs, so the open topic stays if it fits as well as any.
    * @param {HTMLElement} [codeOpener] An open run shows its code beside it, and keeps its steps.
    */
@@ -31,9 +31,8 @@ export class TopicTabs extends HTMLElement {
     this.hidden = !topic && !codeOpener;
     put(this, !topic ? codeOpener : [
       topic.name === AKKA && current === "Explore" ? undefined : make("b", {}, topic.title),
-      tab("Tour", lesson && `#lesson/${lesson}`),
+      tab("Learn", lesson ? `#lesson/${lesson}` : puzzlesOf(topic).length > 0 && `#puzzles/${topic.name}`),
       tab("Explore", `#${topic.opens}`),
-      tab("Puzzles", (topic.name === AKKA || puzzlesOf(topic).length > 0) && `#puzzles/${topic.name}`),
       codeOpener ?? tab("Code", `#code/${topic.opens}`),
       tab("As actors", topic.actors && `#${AKKA}/${topic.actors}`),
       tab("Read", chapterOf(lesson)),

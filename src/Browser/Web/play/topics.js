@@ -41,6 +41,12 @@ export const testsForRun = name => [
 /** @param {Topic} topic Gives the names of the puzzles that it puts forward, from easy to hard. */
 export const featuredOf = topic => Object.keys(index.featured[topic.name] ?? {});
 
+/** @param {Topic} topic Gives the lesson whose last levels are those puzzles. */
+export const lessonOfPuzzles = ({ name, lessons = [] }) => lessons.includes(name) ? name : lessons[0];
+
+/** @param {string} lesson Gives the names of the puzzles that are its last levels. */
+export const puzzleLevelsOf = lesson => allTopics().filter(topic => lessonOfPuzzles(topic) === lesson).flatMap(featuredOf);
+
 /** @param {Topic} topic */
 export const puzzlesOf = topic => algorithmOf(topic.opens)?.puzzles ?? [];
 
@@ -59,6 +65,6 @@ export function suggestionAfter(name) {
   const topic = testsForRun(name).map(test => allTopics().find(test)).find(Boolean);
   const [puzzle] = topic ? featuredOf(topic) : [];
   const [lesson] = topic?.lessons ?? [];
-  if (puzzle) return { href: puzzleAddress(puzzle), text: `Next, a puzzle: ${puzzleTitle(puzzle)}` };
-  return lesson ? { href: `#lesson/${lesson}`, text: "Next, take the tour" } : undefined;
+  if (lesson) return { href: `#lesson/${lesson}`, text: "Next, break it yourself, level by level" };
+  return puzzle ? { href: puzzleAddress(puzzle), text: `Next, a puzzle: ${puzzleTitle(puzzle)}` } : undefined;
 }

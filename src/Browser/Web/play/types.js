@@ -23,10 +23,11 @@
  * @typedef {{holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
  *   chapters: {title: string, topics: Topic[]}[], paths: Path[], featured: Record<string, Record<string, string>>,
  *   course: {lesson: string, topic: string, chapter: string}[], readings: string[], actors: {name: string}[], programs: {name: string}[],
- *   lessons: {name: string, title: string, steps: number}[], packs: Record<string, Pack>}} Index
+ *   lessons: {name: string, title: string, steps: number, releasedSteps?: number, levels: number[]}[],
+ *   packs: Record<string, Pack>}} Index
  *   `featured` has the titles of puzzles, by topic and mutant. `readings` are the names that may follow #read/.
  * @typedef {{name: string, title: string, summary: string, lessons: string[], finale: {href: string, title: string}}} Path
- * @typedef {{title: string, element: HTMLElement, target?: HTMLElement, tab?: "Puzzles" | "Read", isOf?: (topic: Topic) => unknown,
+ * @typedef {{title: string, element: HTMLElement, target?: HTMLElement, tab?: "Learn" | "Read", isOf?: (topic: Topic) => unknown,
  *   lessons?: string[]}} Page Something to read. It opens at its `target`.
  * @typedef {(parts: string[], left: AbortSignal) => Promise<Page>} PageMaker It gets the parts of the address after the first.
  *

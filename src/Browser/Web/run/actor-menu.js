@@ -51,9 +51,11 @@ function nodeButtons(backend, { name, life }) {
   const takesCommands = life === "running" && palettes.some(palette => palette.name === scenario?.name);
   return make("div", { class: "buttons" },
     verbs.filter(verb => commands.find("node", verb.toLowerCase()))
-      .map(verb => closingButton(verb, () => commands.run("node", verb.toLowerCase(), { nodes: name }))),
+      .map(verb => closingButton(verb, () => commands.run("node", verb.toLowerCase(), { nodes: name }),
+        { "data-line": `node ${verb.toLowerCase()} ${name}` })),
     commands.find("partition", "isolate")
-      && closingButton("Cut all its links", () => commands.run("partition", "isolate", { nodes: name, add: true })),
+      && closingButton("Cut all its links", () => commands.run("partition", "isolate", { nodes: name, add: true }),
+        { "data-line": `partition isolate ${name}` }),
     !isLive && commands.find("clocks", "skew") && closingButton("Skew its clock…", skew),
     takesCommands && closingButton("Send it a command…", () => openCommands(backend, { node: name })));
 }

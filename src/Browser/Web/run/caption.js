@@ -14,10 +14,10 @@ const FATES = { kill: "crashes", start: "starts again", pause: "is paused", resu
 const isEvent = ({ role, why, highlight, isLocal, isAsked, answers }) => Boolean(highlight) || isAsked || answers || !role || (why !== "" && !isLocal);
 
 /** @param {string} what Such as "n1/acceptor gets Prepare from n2", which becomes "Acceptor n1 gets Prepare from n2". */
-const withRoleFirst = what => what.replace(/^(\w+)\/(\w)([\w-]*)/, (_, node, initial, rest) => `${initial.toUpperCase()}${rest} ${node}`);
+export const withRoleFirst = what => what.replace(/^(\w+)\/(\w)([\w-]*)/, (_, node, initial, rest) => `${initial.toUpperCase()}${rest} ${node}`);
 
 /** @param {string} what Such as "Command: node kill n1", which becomes "n1 crashes". */
-const withFateInWords = what => what.replace(/^Command: node (kill|start|pause|resume) (\w+)$/, (_, verb, node) => `${node} ${FATES[verb]}`);
+export const withFateInWords = what => what.replace(/^Command: node (kill|start|pause|resume) (\w+)$/, (_, verb, node) => `${node} ${FATES[verb]}`);
 
 /** @param {string} text Gives as many of its sentences as a caption has room for, and at least one. */
 function beginningOf(text) {
@@ -48,7 +48,7 @@ export class RunCaption extends HTMLElement {
       if (akka && isApplication) return update(this, [akka.explanation[0], akka.events[0]], () => captionOfCluster(akka));
       const turns = backend.scenario?.time?.steps.map(step => step.turn) ?? [];
       // Whoever steers has just chosen the last step, whatever it did.
-      const turn = (frame.play?.offers ? undefined : [...turns].reverse().find(isEvent)) ?? turns.at(-1);
+      const turn = (frame.play?.saved.setup.steered ? undefined : [...turns].reverse().find(isEvent)) ?? turns.at(-1);
       const { actors, numberName } = viewOf(frame, backend.scenario);
       const inks = inksOf(actors);
       /** @param {string} text */

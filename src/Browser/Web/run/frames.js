@@ -34,7 +34,7 @@
  *   lastStep?: number}} TimeFrame
  * @typedef {{name: string, value: string, hasChanged: boolean}} VariableFrame
  * @typedef {{file: string, number: number}} SourceLine
- * @typedef {{move: string, kind: string, about: string, turn: ToldTurn, prompt?: string}} OfferFrame
+ * @typedef {{move: string, kind: string, about: string, turn: ToldTurn, prompt?: string, flight?: number}} OfferFrame
  * @typedef {{crashes: number, drops: number, duplicates: number}} BudgetFrame
  * @typedef {{name: string, summary: string, usual: number, min: number, max: number, isSwitch: boolean}} SettingFrame
  * @typedef {{name: string, commands: CommandFrame[]}} PaletteFrame

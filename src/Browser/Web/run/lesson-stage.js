@@ -1,7 +1,9 @@
-// The view of a run as a lesson uses it: the stage, one sentence under it, and a slider over the pictures of the step.
+// The view of a run as a lesson uses it: the stage, the moves towards a goal, and one sentence under them.
 import { button, make, put, say, update } from "../base/dom.js";
 import { seconds } from "../base/words.js";
 import { viewWithAkka } from "./akka-view.js";
+import { RunCaption, withFateInWords } from "./caption.js";
+import { GoalControls } from "./goal-controls.js";
 import { ShotBackend } from "./shots.js";
 import { figureIn } from "./spotlight.js";
 import { outcomeOf } from "./steps.js";
@@ -9,13 +11,11 @@ import { outcomeOf } from "./steps.js";
 /** @typedef {import("./shots.js").Shot} Shot */
 /** @typedef {{title?: string, isStepped: boolean}} FigureWish */
 
-/** @param {Shot} shot */
-function captionOf({ note, frame: { akka, scenarios } }) {
-  const turn = scenarios[0]?.time?.steps.at(-1)?.turn;
+/** @param {Shot} shot Gives nothing where the usual caption of a run is right. */
+function noteOf({ note, frame: { akka } }) {
   const event = akka?.events[0];
-  if (note !== undefined) return make("b", {}, note);
-  if (event) return [make("span", { class: "dim" }, `At ${seconds(event.at)}: `), event.text];
-  return turn && [turn.what, outcomeOf(turn)];
+  if (note !== undefined) return withFateInWords(note);
+  if (akka && !akka.actors) return event ? [make("span", { class: "dim" }, `At ${seconds(event.at)}: `), event.text] : "";
 }
 
 /** @param {import("./backend.js").Time["steps"]} steps Of a model without messages: a column for each process, and a row for each step. */
@@ -27,14 +27,14 @@ function interleavingOf(steps) {
 }
 
 export class LessonStage {
-  #source = make("span", { class: "hint" });
-  #caption = make("p", { "class": "caption", "data-part": "caption" });
+  /** It says what kind of run the stage shows. */
+  source = make("span", { class: "hint" });
+  again = button("Play again", () => this.backend.play(this.#range));
+  #note = make("p");
+  #told = make("div");
   #interleaving = make("div", { class: "interleaving scroll", tabindex: 0 });
-  #slider = make("input", { "type": "range", "aria-label": "The picture that is shown" });
-  #clock = make("span", { class: "hint clock" });
-  #again = button("Play again", () => this.backend.play(this.#range));
-  controls = make("div", { class: "head replay" }, this.#source, this.#again, this.#slider, this.#clock);
   #range = { from: 0, to: 0 };
+  #showsFields = false;
   /** @type {FigureWish | undefined} That of a step whose first frame has yet to come. */
   #figure;
 
@@ -42,50 +42,52 @@ export class LessonStage {
   constructor(fetch) {
     this.backend = new ShotBackend(fetch);
     this.view = viewWithAkka(this.backend);
+    this.goal = new GoalControls(this.view, this.backend);
     const { side, centre, verdict, state } = this.view;
     this.view.classList.add("tour", "blank");
-    this.view.cluster.showFields(true); // Lessons speak of them.
     verdict.dataset.part = "verdict";
+    side.hidden = true;
     put(side);
-    this.controls.append(state.opener);
-    centre.append(this.#interleaving, this.#caption, verdict, this.controls);
+    put(this.#told, new RunCaption(this.backend));
+    centre.append(this.#interleaving, make("div", { "class": "caption", "data-part": "caption" }, this.#note, this.#told), this.goal.element, verdict);
     state.want(false);
-    this.#slider.addEventListener("input", () => this.backend.show(this.#slider.valueAsNumber));
     this.backend.frames.add(() => this.#show());
   }
 
   /**
-   * Resolves once the step's last picture is shown, or the reader has chosen another.
-   * @param {Pick<import("./lesson-view.js").Lesson, "shots" | "look" | "isStepped">} step
-   * @param {boolean} plays Whether the pictures before the last are shown too.
-   * @param {number} [delay] Milliseconds before they begin to move.
+   * Resolves once the last picture is shown, or the reader has chosen another.
+   * @param {Pick<import("./lesson-view.js").Lesson, "shots" | "look" | "isStepped" | "showsFields">} step
+   * @param {{from?: number, delay?: number, isBrisk?: boolean}} [film] With it, the pictures before the last are shown too.
    */
-  async show({ shots, look, isStepped }, plays, delay) {
+  async show({ shots, look, isStepped, showsFields }, film) {
     this.backend.pause();
     if (!shots) {
       this.view.classList.add("blank");
       return;
     }
-    this.#range = shots;
+    this.#range = { from: film?.from ?? shots.from, to: shots.to };
     this.#figure = { title: figureIn(look), isStepped };
-    Object.assign(this.#slider, { min: shots.from, max: shots.to, disabled: shots.from === shots.to });
-    this.#again.disabled = this.#slider.disabled;
-    await (plays ? this.backend.play(shots, delay) : this.backend.show(shots.to));
+    this.#showsFields = showsFields;
+    this.again.disabled = !film || this.#range.from === shots.to;
+    await (film ? this.backend.play(this.#range, film) : this.backend.show(shots.to));
   }
 
   #show() {
     const { shot, at, scenario } = this.backend;
     if (!shot) return;
+    const note = noteOf(shot);
     this.view.classList.remove("blank");
     this.view.verdict.hidden = !scenario?.verdicts?.some(verdict => verdict.standing !== "idle");
-    this.#slider.valueAsNumber = at;
-    say(this.#source, shot.source);
-    say(this.#clock, shot.frame.play?.saved.setup.steered ? "" : shot.frame.play?.name);
-    update(this.#caption, [at, shot.frame.play?.saved], () => captionOf(shot));
+    say(this.source, shot.source);
+    update(this.#note, [at, shot.frame.play?.saved], () => note);
+    this.#told.hidden = note !== undefined;
     this.#interleaving.hidden = shot.frame.nodes.length > 0;
     put(this.#interleaving, !this.#interleaving.hidden && interleavingOf(scenario?.time?.steps ?? []));
     this.#interleaving.querySelector("tr:last-child")?.scrollIntoView({ block: "nearest" });
-    if (this.#figure) this.#chooseFigure(this.#figure);
+    if (this.#figure) {
+      this.view.cluster.showFields(this.#showsFields || Boolean(shot.frame.akka));
+      this.#chooseFigure(this.#figure);
+    }
     this.#figure = undefined;
   }
 

@@ -35,6 +35,8 @@ export class ShotBackend extends Backend {
   /** @type {Shot | undefined} */
   shot;
   at = 0;
+  /** @type {((line: string) => Promise<unknown>) | undefined} Makes a move, while the reader has a goal. */
+  move;
   #plays = 0;
   /** @type {Map<number, Promise<Shot>>} */
   #known = new Map();
@@ -61,6 +63,12 @@ export class ShotBackend extends Backend {
     return this.frame?.akka ? seconds(at) : super.nameOf(at);
   }
 
+  /** @param {import("./backend.js").Call} call The lesson shows its output. */
+  async* execute({ line }) {
+    await this.move?.(line);
+    yield { exit: 0 };
+  }
+
   inspect() {
     return Promise.reject(new Error("To see its whole state, choose “Explore from here” in the playground."));
   }
@@ -73,11 +81,15 @@ export class ShotBackend extends Backend {
     if (play === this.#plays) this.#draw(number, shot);
   }
 
-  /** @param {Range} range Resolves at its end, or when the reader takes over. */
-  async play({ from, to }, delay = 0) {
+  /**
+   * Resolves at the end of the range, or when the reader takes over.
+   * @param {Range} range
+   * @param {{delay?: number, isBrisk?: boolean}} [pace] The reader's own move is shown briskly, since the next one waits.
+   */
+  async play({ from, to }, { delay = 0, isBrisk = false } = {}) {
     const play = ++this.#plays;
     const startsAt = performance.now() + delay;
-    const half = Math.max(MIN_SHOT_MS, Math.min(MAX_SHOT_MS, STEP_MS / (to - from))) / 2;
+    const half = Math.max(MIN_SHOT_MS, Math.min(MAX_SHOT_MS, STEP_MS / (to - from))) / (isBrisk ? 4 : 2);
     const goesOn = async (millis = half) => {
       await new Promise(resume => setTimeout(resume, millis));
       return play === this.#plays;

@@ -11,7 +11,12 @@ function ruleOf(look) {
 }
 
 const sheet = new CSSStyleSheet();
-document.adoptedStyleSheets = [sheet];
+const pointer = new CSSStyleSheet();
+document.adoptedStyleSheets = [sheet, pointer];
+
+/** @param {string[]} selectors Of what a hint asks the reader to click. */
+export const pointAt = selectors => pointer.replaceSync(
+  selectors.map(selector => `${selector} { outline: 4px dashed var(--gold) !important; outline-offset: 4px; }`).join("\n"));
 
 /** @param {string[]} looks */
 export const spotlight = looks => sheet.replaceSync(looks.filter(look => figureIn([look]) === undefined).map(ruleOf).join("\n"));

@@ -129,7 +129,7 @@ export class Messages {
     const pill = flight.isSample
       ? make("span", { "class": `flight ${looks}`, "aria-hidden": "true" }, text)
       : make("button", { "class": `flight ${looks}`, "aria-label": `${title}: ${text.textContent}`, title, click, contextmenu }, text);
-    pill.dataset.message = name;
+    Object.assign(pill.dataset, { message: name, flight: flight.id });
     const drawn = { flight, pill, wire: draw("path", { class: looks }) };
     this.pills.append(pill);
     this.wires.append(drawn.wire);

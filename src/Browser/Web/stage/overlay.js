@@ -41,7 +41,7 @@ export class Overlay {
     const actor = placed.find(known => known.address === address);
     if (!actor) return;
     const take = () => this.labels.dispatchEvent(new CustomEvent("take", { bubbles: true, detail: move }));
-    const attributes = { "class": "prompt-to", "aria-label": `${address}: ${label}` };
+    const attributes = { "class": "prompt-to", "aria-label": `${address}: ${label}`, "data-move": move };
     this.#place(button(label, take, attributes), floor, size => [...beside(actor, size), ...beside(actor.whole, size), ...overAndUnder(actor.whole, size)]);
   }
 

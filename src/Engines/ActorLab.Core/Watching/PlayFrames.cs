@@ -41,6 +41,9 @@ internal sealed record OfferFrame(string Move, string Kind, string About, ToldTu
 {
     /// <summary>The label of its button on the stage, if a timer or an operation starts it.</summary>
     public string? Prompt { get; init; }
+
+    /// <summary>In a lesson: the id of the message that it is about.</summary>
+    public long? Flight { get; init; }
 }
 
 /// <summary>A command's outputs, as a lab sends them. While it waits, it has an id by which the page asks again.</summary>

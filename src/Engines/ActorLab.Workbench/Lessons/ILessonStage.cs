@@ -9,4 +9,13 @@ internal interface ILessonStage
     /// <summary>Adds the shot that a step begins with. It changes no run.</summary>
     /// <returns>False if the step has no pictures here.</returns>
     bool Introduce(LessonStep step);
+
+    /// <summary>Adds a shot of the present moment, with what the reader can do there towards the step's goal.</summary>
+    void Pose(LessonState state);
+
+    /// <returns>What brings the step's run back to the present moment; null if it cannot go back.</returns>
+    Action? Bookmark(LessonStep step);
+
+    /// <returns>Null if only the solution's own commands can tell the way to the goal.</returns>
+    GoalOutlook? Ponder(LessonState state);
 }

@@ -9,18 +9,23 @@ namespace ActorLab.Lab;
 internal sealed partial class LessonFile
 {
     public const int MaxBytes = 64 * 1024;
-    private const int MaxSteps = 40;
-    private const int MaxCommands = 16;
+    private const int MaxSteps = 120;
+    private const int MaxCommands = 24;
     private const int MaxChoices = 6;
     private const int MaxValueLength = 2000;
+    private const StringSplitOptions Trimmed = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
 
     private static readonly TimeSpan MaxWithin = TimeSpan.FromMinutes(10);
     private static readonly string[] HeadKeys = ["title", "intro", "number", "nodes", "run", "stage"];
     private static readonly string[] StepKeys =
-        ["say", "look", "try", "predict", "right", "wrong", "but", "do", "until", "see", "not", "show", "within", "why"];
+    [
+        "level", "step", "say", "look", "code", "try", "predict", "right", "wrong", "but", "do", "until", "see", "not", "show", "within",
+        "why",
+    ];
 
     private readonly string _source;
     private readonly HashSet<string> _names = [];
+    private bool _hasLevels;
 
     private LessonFile(string source) => _source = SafeText.Shorten(source, 200);
 
@@ -35,7 +40,11 @@ internal sealed partial class LessonFile
         var parts = new List<List<Entry>> { new() };
         foreach (var entry in Entries(text))
         {
-            if (entry.Key == "step")
+            var followsLevel = parts[^1] is [{ Key: "level" }];
+            Require(!followsLevel || entry.Key == "step", entry, "A level begins with a step, so write step: after level:.");
+            Require(entry.Key != "level" || _hasLevels || parts.Count == 1, entry, "The first step needs a level: too.");
+            _hasLevels |= entry.Key == "level";
+            if (entry.Key is "step" or "level" && !followsLevel)
             {
                 Require(parts.Count <= MaxSteps, entry, $"A lesson has at most {MaxSteps} steps.");
                 parts.Add([]);
@@ -77,7 +86,8 @@ internal sealed partial class LessonFile
             {
                 // Files that are older than these keys may continue a text with such a word.
                 var word = KeyAndValue().Match(here.Value).Groups[1].Value;
-                var isText = word is "but" or "look" or "try" or "stage" || !Known(word);
+                var isText = word is "but" or "look" or "try" or "stage" or "level" or "code"
+                    || GoalKeys.Contains(word) || !Known(word);
                 Require(isText, here, "A key starts its line: remove the blanks.");
                 entries[^1] = entries[^1] with { Value = $"{entries[^1].Value} {here.Value}".TrimStart() };
                 continue;
@@ -88,7 +98,7 @@ internal sealed partial class LessonFile
             Require(match.Success, here, $"\"{SafeText.Shorten(here.Value, 40)}\" is not key: value. Indent it to continue a line.");
             if (!Known(key))
             {
-                throw Refusal(here, Suggest.Unknown("key", key, [.. HeadKeys, "step", .. StepKeys]));
+                throw Refusal(here, Suggest.Unknown("key", key, [.. HeadKeys, .. StepKeys, .. GoalKeys]));
             }
 
             entries.Add(here with { Key = key, Value = match.Groups[2].Value.Trim() });
@@ -102,44 +112,62 @@ internal sealed partial class LessonFile
 
         return entries;
 
-        static bool Known(string key) => key == "step" || HeadKeys.Contains(key) || StepKeys.Contains(key);
+        static bool Known(string key) => HeadKeys.Contains(key) || StepKeys.Contains(key) || GoalKeys.Contains(key);
     }
 
     private LessonStep StepOf(List<Entry> entries)
     {
-        var step = entries[0];
+        var step = Single(entries, "step") ?? throw Refusal(entries[0], "A level begins with a step, so write step: after level:.");
         var say = Single(entries, "say");
         var why = Single(entries, "why");
-        foreach (var entry in entries.Where(entry => entry.Key is "say" or "try" or "predict" or "right" or "wrong"))
-        {
-            RequireKnownNames(entry);
-        }
+        var goalLine = GoalLineIn(entries);
 
-        var commands = new List<LessonCommand>();
-        foreach (var entry in entries.Where(entry => entry.Key is "do" or "until" or "see" or "not" or "show" or "within"))
-        {
-            if (entry.Key is "do" or "until")
-            {
-                Require(commands.Count < MaxCommands, entry, $"A step has at most {MaxCommands} commands.");
-                commands.Add(CommandOf(entry));
-                continue;
-            }
-
-            Require(commands.Count > 0, entry, $"{entry.Key}: is about a command, so write do: or until: before it.");
-            commands[^1] = With(commands[^1], entry);
-        }
-
+        // The words of a goal are read once its stage is set, so they may use the names that were found there.
+        var commands = CommandsIn(entries.Where(entry => entry.Line < goalLine?.Line));
+        var texts = entries.FindAll(entry => entry.Key is "say" or "try" or "predict" or "right" or "wrong" or "goal" or "again");
+        texts.AddRange(entries.Where(entry => entry.Key is "hint" or "got" or "allow"));
+        texts.ForEach(RequireKnownNames);
+        var goal = goalLine is null ? null : GoalOf(goalLine, entries);
+        commands.AddRange(CommandsIn(entries.Where(entry => entry.Line > (goalLine?.Line ?? 0))));
         Require(commands.Count > 0, step, "This step has no command: add do: or until:.");
-        RequireKnownNames(why ?? throw Refusal(step, "This step explains nothing: add why:."));
-        var before = entries.FindAll(entry => entry.Line < commands[0].LineNumber);
-        return new LessonStep(step.Value, [.. commands], why.Value)
+        if (commands.ElementAtOrDefault(MaxCommands) is { } extra)
         {
-            Say = say?.Value ?? "",
-            Challenge = Single(entries, "try")?.Value,
-            Prediction = PredictionOf(entries),
+            throw Refusal(step with { Line = extra.LineNumber }, $"A step has at most {MaxCommands} commands.");
+        }
+
+        var prediction = PredictionOf(entries);
+        var onlyShows = _hasLevels && say is not null && goal is null && prediction is null;
+        RequireKnownNames(why ?? (onlyShows ? step : throw Refusal(step, "This step explains nothing: add why:.")));
+        var before = entries.FindAll(entry => entry.Line < commands[goal?.SetUpCount ?? 0].LineNumber);
+        return new LessonStep(step.Value, [.. commands], why?.Value ?? "")
+        {
+            Level = Single(entries, "level")?.Value,
+            Say = $"{say?.Value} {Single(entries, "try")?.Value}".Trim(),
+            Code = Single(entries, "code")?.Value,
+            Prediction = prediction,
+            Goal = goal,
             LookBefore = LookIn(before),
             LookAfter = LookIn(entries[before.Count..]),
         };
+    }
+
+    private List<LessonCommand> CommandsIn(IEnumerable<Entry> entries)
+    {
+        var commands = new List<LessonCommand>();
+        foreach (var entry in entries)
+        {
+            if (entry.Key is "do" or "until" or "check")
+            {
+                commands.Add(CommandOf(entry));
+            }
+            else if (entry.Key is "see" or "not" or "show" or "within")
+            {
+                Require(commands.Count > 0, entry, $"{entry.Key}: is about a command, so write do: or until: before it.");
+                commands[^1] = With(commands[^1], entry);
+            }
+        }
+
+        return commands;
     }
 
     private Seq<string> LookIn(List<Entry> entries)
@@ -154,7 +182,7 @@ internal sealed partial class LessonFile
     }
 
     private static Seq<string> PartsIn(Entry entry) =>
-        [.. entry.Value.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
+        [.. entry.Value.Split(',', Trimmed)];
 
     private Prediction? PredictionOf(List<Entry> entries)
     {
@@ -200,16 +228,15 @@ internal sealed partial class LessonFile
         Require(words[0] != "node" || words.All(word => word.Split('=')[0] != "--app"), entry, "A lesson cannot build or run programs.");
         Require(words[0] != "pbm", entry, "Write the command without pbm.");
         Require(words[0] != LessonSession.PaletteName, entry, "A lesson cannot run the commands of lessons.");
-        return new LessonCommand(entry.Value, entry.Line) { Repeats = entry.Key == "until" };
+        var command = new LessonCommand(entry.Value, entry.Line) { Repeats = entry.Key == "until" };
+        return entry.Key == "check" ? command with { Repeats = !command.IsForModel && !command.IsForLab } : command;
     }
 
     private LessonCommand With(LessonCommand command, Entry entry)
     {
         if (entry.Key == "within")
         {
-            var fits = Durations.TryParse(entry.Value, out var limit) && limit > TimeSpan.Zero && limit <= MaxWithin;
-            Require(fits, entry, $"within: needs a time such as 30s, up to {Durations.Format(MaxWithin)}.");
-            return command with { Within = limit };
+            return command with { Within = DurationOf(entry) };
         }
 
         Require(entry.Value.Any(one => one is not ('*' or ' ')), entry, "This pattern matches every line, so it checks nothing.");
@@ -224,6 +251,11 @@ internal sealed partial class LessonFile
             ? command with { Not = command.Not.Add(entry.Value) }
             : command with { Show = command.Show.Add(entry.Value) };
     }
+
+    private TimeSpan DurationOf(Entry entry) =>
+        Durations.TryParse(entry.Value, out var time) && time > TimeSpan.Zero && time <= MaxWithin
+            ? time
+            : throw Refusal(entry, $"{entry.Key}: needs a time such as 30s, up to {Durations.Format(MaxWithin)}.");
 
     private void RequireKnownNames(Entry entry)
     {

@@ -25,19 +25,62 @@ internal sealed record LessonPlan(string Name, string Title, string Intro, Seq<L
 
     public IEnumerable<LessonCommand> Commands => Steps.SelectMany(step => step.Commands);
 
+    /// <summary>A file without levels is one level.</summary>
+    public Seq<LessonLevel> Levels
+    {
+        get
+        {
+            var firsts = Enumerable.Range(1, Steps.Count).Where(number => number == 1 || Steps[number - 1].Level is not null).ToList();
+            var lasts = firsts.Skip(1).Select(first => first - 1).Append(Steps.Count);
+            return [.. firsts.Zip(lasts, (first, last) => new LessonLevel(Steps[first - 1].Level ?? Title, first, last))];
+        }
+    }
+
+    public bool HasLevels => Steps[0].Level is not null;
+
     public bool NeedsNodes => !Run.IsEmpty || Commands.Any(command => !command.IsForLab && !command.IsForModel);
+
+    /// <summary>Whether a step, or one after it, may need what an earlier one has done. Both are given by their numbers from 1.</summary>
+    public bool BuildsOn(int number, int earlier)
+    {
+        var step = Steps[earlier - 1];
+        if (step.Commands.Any(command => command.See.Any(pattern => LinePattern.NamesIn(pattern).Any())))
+        {
+            return true;
+        }
+
+        var isReplaced = Steps.Take(number).Skip(earlier)
+            .Any(later => later.Commands[0].OpensRun && later.Commands[0].IsForModel == step.IsForModel);
+        return !isReplaced && !step.Commands.All(command => command.IsForLab);
+    }
 }
 
-/// <summary>One step of a lesson: a prediction, the commands that test it, and the explanation.</summary>
+/// <summary>Some steps of a lesson, by their numbers from 1, that take about three minutes.</summary>
+internal sealed record LessonLevel(string Title, int First, int Last);
+
+/// <summary>One step of a lesson: a prediction or a goal, the commands that test it, and the explanation.</summary>
 internal sealed record LessonStep(string Title, Seq<LessonCommand> Commands, string Why)
 {
+    /// <summary>The title of the level that it begins; null if it continues one.</summary>
+    public string? Level { get; init; }
+
     /// <summary>What is read before the question; may be empty.</summary>
     public string Say { get; init; } = "";
 
+    /// <summary>A file to show beside the stage for the rest of the level, and perhaps the words of a line to mark.</summary>
+    public string? Code { get; init; }
+
     public Prediction? Prediction { get; init; }
 
-    /// <summary>What the reader may try on the stage before the step shows it.</summary>
-    public string? Challenge { get; init; }
+    public LessonGoal? Goal { get; init; }
+
+    /// <summary>Of a step with a goal: the commands that reach it.</summary>
+    public IEnumerable<LessonCommand> Solution => Commands.Skip(Goal?.SetUpCount ?? 0).SkipLast(Goal?.CheckCount ?? 0);
+
+    public IEnumerable<LessonCommand> Checks => Commands.TakeLast(Goal?.CheckCount ?? 0);
+
+    /// <summary>Whether all its commands step through the checker.</summary>
+    public bool IsForModel => Commands.All(command => command.IsForModel);
 
     /// <summary>The parts of the stage that are highlighted until the commands have run.</summary>
     public Seq<string> LookBefore { get; init; }
@@ -82,6 +125,9 @@ internal sealed record LessonCommand(string Line, int LineNumber)
     public bool IsForLab => LabSubcommands.IsLabCommand(Line);
 
     public bool IsForModel => Line.Split((char[]?)null, 2)[0] == ModelPalette;
+
+    /// <summary>Whether it begins a run that owes nothing to the commands before it, as <c>model open</c> does.</summary>
+    public bool OpensRun => Line.Split(' ') is [ModelPalette or "program", "open", ..];
 
     public TimeSpan Limit => Within ?? (IsForLab || IsForModel ? TimeSpan.FromMinutes(5) : TimeSpan.FromMinutes(1));
 }

@@ -9,20 +9,17 @@ internal sealed partial class LessonSession
     /// <summary>Returns a listener if the call is the command that the lesson would run next.</summary>
     public Action<Output>? Overhear(Console.Call call)
     {
+        if (Current.State is { Phase: LessonPhase.Goal } && call.Palette is not (PaletteName or "live"))
+        {
+            return Listen(outputs => HeardMove(call, outputs));
+        }
+
         if (Awaited() is not ({ IsForLab: false } command, var line) || !IsSame(call, line))
         {
             return null;
         }
 
-        var outputs = new List<Output>();
-        return output =>
-        {
-            outputs.Add(output);
-            if (output is Output.Exit)
-            {
-                Heard(command, outputs);
-            }
-        };
+        return Listen(outputs => Heard(command, outputs));
     }
 
     /// <summary>Runs a command of the program <c>lab</c> that a student typed.</summary>
@@ -38,8 +35,44 @@ internal sealed partial class LessonSession
         return outputs;
     }
 
+    private static Action<Output> Listen(Action<IReadOnlyList<Output>> ended)
+    {
+        const int maxKept = 10_000; // A command may stream for ever.
+        var outputs = new List<Output>();
+        return output =>
+        {
+            if (outputs.Count < maxKept || output is Output.Exit)
+            {
+                outputs.Add(output);
+            }
+
+            if (output is Output.Exit)
+            {
+                ended(outputs);
+            }
+        };
+    }
+
     private (LessonCommand? Command, string Line) Awaited() =>
-        Current.State is { Phase: not LessonPhase.Running, Command: { } command } state ? (command, state.Fill(command.Line)) : (null, "");
+        Current.State is { Phase: not LessonPhase.Running, Step.Goal: null, Command: { } command } state
+            ? (command, state.Fill(command.Line))
+            : (null, "");
+
+    /// <summary>A command that was given beside the lesson is a move too. The goal is checked at the next one, or on request.</summary>
+    private void HeardMove(Console.Call call, IReadOnlyList<Output> outputs)
+    {
+        lock (_gate)
+        {
+            if (_running is null && _state is { Phase: LessonPhase.Goal, Attempt.Moves.Count: < MaxMoves } state)
+            {
+                var line = string.Join(' ', [call.Palette, call.Command, .. call.Arguments.Values.SelectMany(words => words).Select(ShellWord.Of)]);
+                var moves = state.Attempt.Moves;
+                var undo = moves.IsEmpty ? state.Attempt.Restart : moves[^1].Undo;
+                _state = WithShots(state, Continue(WithMove(state, line, [.. outputs.SkipLast(1)], undo)));
+                _version++;
+            }
+        }
+    }
 
     private bool IsSame(Console.Call call, string line)
     {

@@ -86,32 +86,78 @@ internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host
     /// <inheritdoc cref="Reel.At"/>
     public Shot ShotAt(int number) => (stage?.Reel ?? new Reel()).At(number);
 
-    /// <summary>Moves on by one phase: past the question, through the commands, or to the next step.</summary>
+    /// <summary>Moves on by one phase: past the question, through the commands or a goal's solution, or to the next step.</summary>
     /// <param name="write">Gets the commands and their output.</param>
     /// <param name="stopped">Interrupts the step, which can then be taken up again.</param>
     public async Task<LessonState> Next(Action<Output> write, CancellationToken stopped)
     {
-        using var running = CancellationTokenSource.CreateLinkedTokenSource(stopped);
-        var state = Change(state =>
+        var state = Current.State ?? throw NoLesson();
+        if (state is { Phase: LessonPhase.Seen, Attempt.Restart: not null } && state.Number < state.Plan.Steps.Count)
         {
-            _running = state.Phase is LessonPhase.Ready or LessonPhase.Missed ? running : null;
-            return state.Phase switch
-            {
-                LessonPhase.Predict => state with { Phase = LessonPhase.Ready },
-                LessonPhase.Seen => state.Next(),
-                LessonPhase.Finished => state,
-                _ => state with { Phase = LessonPhase.Running, Note = null },
-            };
-        });
-        if (state.Phase != LessonPhase.Running)
-        {
-            return state;
+            // The later steps were written for the solution, so it takes the place of the student's own way.
+            await RunCommands(_ => { }, stopped).ConfigureAwait(false);
+            return Change(solved => solved.Next());
         }
 
+        return state.Phase switch
+        {
+            LessonPhase.Predict => Change(asked => asked with { Phase = LessonPhase.Ready }),
+            LessonPhase.Seen => Change(seen => seen.Next()),
+            LessonPhase.Finished => state,
+            _ => await RunCommands(write, stopped).ConfigureAwait(false),
+        };
+    }
+
+    /// <summary>Goes on to a later step. Of those before it, it runs the ones that it builds on.</summary>
+    public async Task<LessonState> GoTo(int number, CancellationToken stopped)
+    {
+        var plan = (Current.State ?? throw NoLesson()).Plan;
+        for (var earlier = 1; earlier < number; earlier++)
+        {
+            if (plan.BuildsOn(number, earlier))
+            {
+                var state = Change(before => before.At(earlier) with { Phase = LessonPhase.Ready });
+                while (state.Phase is LessonPhase.Ready or LessonPhase.Goal)
+                {
+                    state = await RunCommands(_ => { }, stopped).ConfigureAwait(false);
+                }
+            }
+        }
+
+        return Change(before => before.At(number));
+    }
+
+    private Task<LessonState> RunCommands(Action<Output> write, CancellationToken stopped) => Work(
+        async (state, update, running) =>
+        {
+            var poses = state.Attempt is null;
+            if (state.Attempt is { } attempt)
+            {
+                attempt.Restart?.Invoke();
+                state = update(tried => WithoutMoves(tried, attempt));
+            }
+
+            await new StepRunner(host, write, update).Run(state, poses ? Pose : null, running).ConfigureAwait(false);
+            update(done => done is { Number: 0, Phase: LessonPhase.Seen } ? done.Next() : done);
+        },
+        stopped);
+
+    /// <summary>Does one piece of work at a time. If that is interrupted, the step can be taken up again.</summary>
+    private async Task<LessonState> Work(
+        Func<LessonState, Func<Func<LessonState, LessonState>, LessonState>, CancellationToken, Task> work, CancellationToken stopped)
+    {
+        using var running = CancellationTokenSource.CreateLinkedTokenSource(stopped);
+        LessonState before = null!;
+        var state = Change(idle =>
+        {
+            before = idle;
+            _running = running;
+            return idle with { Phase = LessonPhase.Running, Note = null };
+        });
         try
         {
-            await new StepRunner(host, write, change => state = Update(running, change)).Run(state, running.Token).ConfigureAwait(false);
-            return state is { Number: 0, Phase: LessonPhase.Seen } ? Update(running, done => done.Next()) : state;
+            await work(before, change => state = Update(running, change), running.Token).ConfigureAwait(false);
+            return state;
         }
         catch (OperationCanceledException) when (!stopped.IsCancellationRequested)
         {
@@ -131,7 +177,7 @@ internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host
             return state;
         }
 
-        if (before?.Number != state.Number)
+        if (before?.Number != state.Number && state.Phase != LessonPhase.Finished)
         {
             return state with { Shots = stage.Introduce(state.Step) && stage.Reel.Select() is var first ? new(first, first) : null };
         }
@@ -183,7 +229,8 @@ internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host
         {
             if (_running == run)
             {
-                Update(run, state => state.Phase == LessonPhase.Running ? state with { Phase = LessonPhase.Ready, Note = null } : state);
+                var idle = _state!.Attempt is null ? LessonPhase.Ready : LessonPhase.Goal;
+                Update(run, state => state.Phase == LessonPhase.Running ? state with { Phase = idle, Note = null } : state);
                 _running = null;
             }
         }

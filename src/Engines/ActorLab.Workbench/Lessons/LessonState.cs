@@ -12,6 +12,9 @@ internal enum LessonPhase
 
     Running,
 
+    /// <summary>The stage is set, and the student is making moves towards the step's goal.</summary>
+    Goal,
+
     /// <summary>A command did not show what the lesson expects. It can be tried again, or the step can be skipped.</summary>
     Missed,
 
@@ -46,6 +49,9 @@ internal sealed record LessonState(LessonPlan Plan, LessonStep? SetUp)
     /// <summary>What a running step waits for, or why a step was missed.</summary>
     public string? Note { get; init; }
 
+    /// <summary>Null until the stage of the step's goal is set, and after its solution was shown.</summary>
+    public GoalAttempt? Attempt { get; init; }
+
     public int Predictions { get; private init; }
 
     public int RightPredictions { get; private init; }
@@ -66,6 +72,9 @@ internal sealed record LessonState(LessonPlan Plan, LessonStep? SetUp)
         + (Predictions == 0 ? "." : $", and {RightPredictions} of your {Counted.Of(Predictions, "prediction")}.");
 
     public LessonStep Step => Number == 0 ? SetUp! : Plan.Steps[Number - 1];
+
+    /// <summary>The commands that will run next. The solution of a goal is not given away.</summary>
+    public IEnumerable<LessonCommand> Waiting => Step.Commands.Take(Step.Goal?.SetUpCount ?? int.MaxValue).Skip(Done);
 
     /// <summary>Null when all have come true.</summary>
     public LessonCommand? Command => Phase != LessonPhase.Finished && Done < Step.Commands.Count ? Step.Commands[Done] : null;
@@ -90,9 +99,9 @@ internal sealed record LessonState(LessonPlan Plan, LessonStep? SetUp)
     /// <summary>A text for the student, who should not see the names of words that the lesson has yet to find.</summary>
     public string Show(string text) => LinePattern.Show(text, Values);
 
-    private LessonState At(int number)
+    public LessonState At(int number)
     {
-        var state = this with { Number = number, Done = 0, Answer = null, Transcript = [], Note = null };
+        var state = this with { Number = number, Done = 0, Answer = null, Transcript = [], Note = null, Attempt = null };
         return state with { Phase = state.Step.Prediction is null ? LessonPhase.Ready : LessonPhase.Predict };
     }
 }

@@ -86,7 +86,7 @@ internal sealed class Observation
 
     private bool Matches(string pattern, string line) => LinePattern.Match(pattern, line, Values) is not null;
 
-    private static IEnumerable<string> LinesOf(Output output) => output switch
+    public static IEnumerable<string> LinesOf(Output output) => output switch
     {
         Output.Line line => [line.Text],
         Output.Table table => table.Rows.Select(TextOf),

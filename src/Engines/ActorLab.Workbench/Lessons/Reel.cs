@@ -62,6 +62,28 @@ internal sealed class Reel
         }
     }
 
+    /// <summary>Does work whose moments nobody is to see.</summary>
+    public T Unfilmed<T>(Func<T> work)
+    {
+        int count;
+        lock (_gate)
+        {
+            count = _candidates.Count;
+        }
+
+        try
+        {
+            return work();
+        }
+        finally
+        {
+            lock (_gate)
+            {
+                _candidates.RemoveRange(Math.Min(count, _candidates.Count), Math.Max(0, _candidates.Count - count));
+            }
+        }
+    }
+
     public void Clear()
     {
         lock (_gate)

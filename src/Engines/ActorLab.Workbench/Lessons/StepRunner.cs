@@ -16,11 +16,20 @@ internal sealed class StepRunner(ILessonHost host, Action<Output> write, Func<Fu
     public static Output Echo(string line) =>
         new Output.Line([Cell.Strong($"{(LabSubcommands.IsLabCommand(line) ? "$" : "pbm>")} {line}")]);
 
-    /// <summary>Ends with the step seen or missed.</summary>
-    public async Task Run(LessonState state, CancellationToken stopped)
+    /// <summary>Ends with the step seen or missed, or with the stage set for a goal that the student has yet to try.</summary>
+    /// <param name="state">Of the lesson.</param>
+    /// <param name="pose">Begins the student's turn; null to go on through the solution.</param>
+    /// <param name="stopped">Interrupts the step.</param>
+    public async Task Run(LessonState state, Func<LessonState, LessonState>? pose, CancellationToken stopped)
     {
         while (state.Command is { } command)
         {
+            if (pose is not null && state.Done == state.Step.Goal?.SetUpCount)
+            {
+                update(pose);
+                return;
+            }
+
             var line = state.Fill(command.Line);
             if (LinePattern.NamesIn(line).FirstOrDefault() is { } name)
             {

@@ -1,0 +1,143 @@
+using ActorLab.Checking;
+using ActorLab.Checking.Kernel;
+
+namespace ActorLab.Playground;
+
+/// <summary>A lesson's goal in a steered run: which steps the reader is offered, and whether they can still reach it.</summary>
+/// <param name="run">It is where the reader's turn begins.</param>
+/// <param name="step">Has the goal.</param>
+/// <param name="solution">Each move, with the line of a button if it is the first that this button makes.</param>
+internal sealed class ModelGoal(SteeredRun run, LessonStep step, List<(string Move, string? Button)> solution)
+{
+    /// <summary>Each of these is put into words, to match the goal's patterns. That takes a browser some milliseconds.</summary>
+    private const int MaxWorldsInWords = 120;
+
+    /// <summary>The checker's own search for a violation, which takes a browser about a second.</summary>
+    private const int MaxWorlds = 4_000;
+
+    private const string Broken = " is broken";
+
+    private readonly LessonGoal _goal = step.Goal!;
+    private readonly Moment _start = run.Now;
+
+    /// <summary>A crash in the middle of a turn would put a menu behind every message, so only a goal that needs one offers them.</summary>
+    public required bool OffersTornTurns { get; init; }
+
+    public LessonStep Step => step;
+
+    public bool IsAtStart => run.Now == _start;
+
+    public static bool IsTorn(StoryStep step) => step.Torn is not null || step.Boots.Any(boot => boot.Torn is not null);
+
+    /// <summary>By the move of each step on offer, the message that it is about.</summary>
+    public Dictionary<string, long?> Offered(Map<string, string> values) => Allowed(values).ToDictionary(
+        offer => offer.Move,
+        offer => run.Now.Scene.Flights
+            .FirstOrDefault(flight => WorldScenes.CommandOn(flight.From, flight.To, flight.Message, offer.Step.Value) is not null)?.Id);
+
+    public GoalOutlook Ponder(LessonState state)
+    {
+        var made = run.Now.Path().Skip(_start.Number + 1).Select(moment => moment.Move).ToList();
+        if (made.Count < solution.Count && made.SequenceEqual(solution.Take(made.Count).Select(known => known.Move)))
+        {
+            return new GoalOutlook(solution[made.Count].Button ?? LineOf(solution[made.Count].Move));
+        }
+
+        return AskChecker(state) ?? Search(state);
+    }
+
+    private static string LineOf(string move) => $"model move {ShellWord.Of(move)}";
+
+    private static GoalOutlook DeadEnd(string reason) => new(null, $"The goal is out of reach from here. {reason}");
+
+    private IEnumerable<Offer> Allowed(Map<string, string> values)
+    {
+        var offers = _goal.Allowed.IsEmpty ? run.Offers : run.Offers.Zip(ModelWords.OfOffers(run))
+            .Where(pair => _goal.Allowed.Any(pattern => LinePattern.Match(pattern, pair.Second, values) is not null))
+            .Select(pair => pair.First);
+        return offers.Where(offer => OffersTornTurns || !IsTorn(offer.Step.Value));
+    }
+
+    /// <returns>Null unless the goal is that a safety property breaks, and the checker has found a way or has seen every state.</returns>
+    private GoalOutlook? AskChecker(LessonState state)
+    {
+        var wanted = step.Checks.SelectMany(check => check.See).ToList();
+        var property = run.Checker.Target.Properties.OfType<Property.Always>()
+            .FirstOrDefault(known => wanted.Exists(pattern => pattern.StartsWith(known.Name + Broken, StringComparison.Ordinal)));
+        if (property is null || run.Now.Scene.Ending is not null)
+        {
+            return null;
+        }
+
+        var answer = new Question(run.Checker, run.Moves, _ => { }) { MaxWorlds = MaxWorlds }.WayToBreak(property);
+        if (answer.Holds == true)
+        {
+            return DeadEnd($"In none of the states that can follow is {property.Name} broken.");
+        }
+
+        var isWholeGoal = wanted is [var only] && only == property.Name + Broken && _goal.Got.IsEmpty;
+        return isWholeGoal && answer.Way is [var move, ..] && _goal.Allowed.IsEmpty && Allowed(state.Values).Any(offer => offer.Move == move)
+            ? new GoalOutlook(LineOf(move))
+            : null;
+    }
+
+    /// <summary>Tries the steps on offer, the nearest states first.</summary>
+    private GoalOutlook Search(LessonState state)
+    {
+        if (step.Checks.Any(check => check.Line != "model show"))
+        {
+            return run.Offers.Count == 0 ? DeadEnd("Nothing more can happen.") : new GoalOutlook(null);
+        }
+
+        var back = run.Bookmark();
+        var seen = new HashSet<string>();
+        var ways = new Queue<(Seq<string> Moves, int Got)>([([], state.Attempt!.Got)]);
+        try
+        {
+            for (var tried = 0; ways.TryDequeue(out var way); tried++)
+            {
+                if (tried == MaxWorldsInWords)
+                {
+                    return new GoalOutlook(null);
+                }
+
+                back();
+                foreach (var move in way.Moves)
+                {
+                    run.Take(move);
+                }
+
+                var got = way.Moves.IsEmpty ? way.Got : _goal.GotAfter(way.Got, run.Now.Scene.Told.Value.Select(ModelWords.Of), state.Values);
+                if (!way.Moves.IsEmpty && got == _goal.Got.Count && Holds(state.Values))
+                {
+                    return new GoalOutlook(LineOf(way.Moves[0]));
+                }
+
+                foreach (var offer in Allowed(state.Values).Where(offer => seen.Add(KeyOf(offer, got))))
+                {
+                    ways.Enqueue((way.Moves.Add(offer.Move), got));
+                }
+            }
+        }
+        finally
+        {
+            back();
+        }
+
+        // A button may make steps that the stage does not offer.
+        return !_goal.Allowed.IsEmpty && !_goal.Buttons.IsEmpty && run.Offers.Count > 0 ? new GoalOutlook(null)
+            : DeadEnd(seen.Count == 0 ? "Nothing more can happen." : "The checker has tried all that can still happen.");
+    }
+
+    /// <summary>Two steps to the same state are tried once, unless the goal is about what they say.</summary>
+    private string KeyOf(Offer offer, int got) =>
+        $"{got} {(got < _goal.Got.Count || offer.World is null ? offer.Move : "")} {string.Join(',', offer.World ?? [])}";
+
+    private bool Holds(Map<string, string> values)
+    {
+        var outputs = new List<Output>();
+        ModelWords.ShowState(run, new OutputWriter(outputs.Add));
+        outputs.Add(new Output.Exit(ExitCode.Success));
+        return step.Checks.All(check => new Observation(check, outputs, values).Miss is null);
+    }
+}

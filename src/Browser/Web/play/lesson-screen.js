@@ -1,0 +1,42 @@
+// The words above a lesson's stage: one thought at a time, with the goal or the question in large letters.
+import { button, make } from "../base/dom.js";
+import { prose } from "../run/lesson-view.js";
+import { inksOf } from "../stage/inks.js";
+import { viewOf } from "../stage/view.js";
+
+/** @typedef {import("../run/lesson-view.js").Lesson} Lesson */
+/** @typedef {(text: string) => unknown} Writer */
+
+/** @param {import("../run/backend.js").Backend} backend Gives what writes a text in the colours of its stage. */
+export function writerFor({ frame, scenario }) {
+  const inks = frame && inksOf(viewOf(frame, scenario).actors);
+  return (/** @type {string} */ text) => prose(text, scenario?.traits?.messages, inks);
+}
+
+/**
+ * What the reader sees before the step's explanation.
+ * @type {(lesson: Lesson, write: Writer, predict?: (choice: number) => unknown) => unknown}
+ */
+export function screenOf({ say, step, goal, question, choices, answer }, write, predict) {
+  if (goal) return [make("h2", {}, write(goal.text)), say && make("p", { class: "dim" }, write(say))];
+  if (!question) return make("p", { class: "thought" }, write(say || step));
+  return [
+    say && make("p", { class: "dim" }, write(say)),
+    make("h3", {}, write(question)),
+    make("div", { class: "answers" }, choices.map((text, choice) =>
+      button(write(text), () => predict?.(choice), { "disabled": !predict, "aria-pressed": `${choice === answer}` }))),
+  ];
+}
+
+/** @type {(lesson: Lesson, write: Writer) => unknown} */
+function outcomeOf({ goal, answer, right, choices, whyNot }, write) {
+  if (goal?.isRetry) return make("h3", { class: "good" }, "The attack fails.");
+  if (goal) return make("h3", { class: goal.moves > 0 && "good" }, goal.moves > 0 ? "✓ Goal reached." : "That is one way.");
+  if (typeof right !== "number") return undefined;
+  if (answer === right) return make("h3", { class: "good" }, "✓ Right.");
+  const reason = typeof answer === "number" && (whyNot ?? `It is: ${choices[right]}`);
+  return make("p", { class: reason ? "why not" : "why" }, make("b", { class: reason && "bad" }, reason ? "Not quite. " : "The answer: "), write(reason || choices[right]));
+}
+
+/** @type {(lesson: Lesson, write: Writer) => unknown} */
+export const explanationOf = (lesson, write) => [outcomeOf(lesson, write), make("p", { class: "thought reason" }, write(lesson.why ?? ""))];

@@ -1,0 +1,61 @@
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+// The keys of a step's goal.
+internal sealed partial class LessonFile
+{
+    private const int MaxButtons = 8;
+
+    private static readonly string[] GoalKeys = ["goal", "again", "hint", "button", "allow", "got", "pace", "check"];
+
+    /// <returns>The line that states the step's goal; null if it has none.</returns>
+    private Entry? GoalLineIn(List<Entry> entries)
+    {
+        var stated = entries.FindAll(entry => entry.Key is "goal" or "again");
+        if (stated is [_, var second, ..])
+        {
+            throw Refusal(second, "A step has at most one goal: or again:.");
+        }
+
+        var first = entries.Find(entry => GoalKeys.Contains(entry.Key));
+        if (first is not (null or { Key: "goal" or "again" }))
+        {
+            throw Refusal(first, $"{first.Key}: belongs to a goal, so write goal: before it.");
+        }
+
+        return first;
+    }
+
+    private LessonGoal GoalOf(Entry goal, List<Entry> entries)
+    {
+        var commands = entries.FindAll(entry => entry.Key is "do" or "until" or "check");
+        var setUp = commands.Count(entry => entry.Line < goal.Line);
+        var checks = commands.Count(entry => entry.Key == "check");
+        var buttons = entries.FindAll(entry => entry.Key == "button");
+        Seq<string> got = [.. entries.Where(entry => entry.Key == "got").Select(entry => entry.Value)];
+        Require(entries.TrueForAll(entry => entry.Key != "predict"), goal, "A step has a goal or a prediction, not both.");
+        Require(commands.Count > setUp + checks, goal, "This goal has no solution: add do: after it.");
+        Require(checks + got.Count > 0, goal, "Nothing says when this goal is reached: add check: or got:.");
+        Require(commands.TakeLast(checks).All(entry => entry.Key == "check"), goal, "Write check: after the solution.");
+        Require(buttons.Count <= MaxButtons, goal, $"A goal has at most {MaxButtons} buttons.");
+        var plain = new LessonGoal(goal.Value, setUp, checks);
+        return plain with
+        {
+            IsRetry = goal.Key == "again",
+            Hint = Single(entries, "hint")?.Value ?? "",
+            Buttons = [.. buttons.Select(ButtonOf)],
+            Allowed = [.. Single(entries, "allow")?.Value.Split(';', Trimmed) ?? []],
+            Got = got,
+            Pace = Single(entries, "pace") is { } pace ? DurationOf(pace) : plain.Pace,
+        };
+    }
+
+    private GoalButton ButtonOf(Entry entry)
+    {
+        var parts = entry.Value.Split(" = ", 2, Trimmed);
+        Require(parts.Length == 2, entry, "button: needs a label and a command, such as Crash n1 = node kill n1.");
+        Require(!LabSubcommands.IsLabCommand(parts[1]), entry, "A button runs a command of the console, not one of lab.");
+        return new GoalButton(parts[0], CommandOf(entry with { Value = parts[1] }).Line) { LineNumber = entry.Line };
+    }
+}

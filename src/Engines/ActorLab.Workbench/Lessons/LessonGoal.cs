@@ -1,0 +1,78 @@
+using ActorLab.Core;
+
+namespace ActorLab.Lab;
+
+// A step with a goal has three runs of commands: those that set the stage, one solution, and the checks. The lesson halts after the first
+// run, and the reader makes moves until the checks come true. To show the solution, it simply runs the rest, as in any other step.
+
+/// <summary>What a reader is to bring about by hand.</summary>
+/// <param name="Text">One short sentence.</param>
+/// <param name="SetUpCount">How many of the step's commands run before the reader's turn.</param>
+/// <param name="CheckCount">How many of its last commands say whether the goal is reached.</param>
+internal sealed record LessonGoal(string Text, int SetUpCount, int CheckCount)
+{
+    /// <summary>The move that only lets time pass.</summary>
+    public const string Wait = "wait";
+
+    /// <summary>Whether it invites an attack that now fails. Then it is also over when nothing can come of it any more.</summary>
+    public bool IsRetry { get; init; }
+
+    public string Hint { get; init; } = "";
+
+    public Seq<GoalButton> Buttons { get; init; }
+
+    /// <summary>
+    /// What the stage offers. In the checker these are patterns for its steps, and none means all. On nodes they are the first words of
+    /// commands.
+    /// </summary>
+    public Seq<string> Allowed { get; init; }
+
+    /// <summary>Patterns that the output of the reader's moves must match, in this order.</summary>
+    public Seq<string> Got { get; init; }
+
+    /// <summary>How long nodes run after each move, unless the goal is reached earlier.</summary>
+    public TimeSpan Pace { get; init; } = TimeSpan.FromSeconds(2);
+
+    /// <returns>How many patterns of <see cref="Got"/> are matched after these further lines.</returns>
+    public int GotAfter(int matched, IEnumerable<string> lines, Map<string, string> values)
+    {
+        foreach (var line in lines)
+        {
+            if (matched < Got.Count && LinePattern.Match(Got[matched], line, values) is not null)
+            {
+                matched++;
+            }
+        }
+
+        return matched;
+    }
+}
+
+/// <summary>A move that the reader is offered by name.</summary>
+internal sealed record GoalButton(string Label, string Line)
+{
+    public int LineNumber { get; init; }
+}
+
+/// <param name="Line">A command, or <see cref="LessonGoal.Wait"/>.</param>
+/// <param name="Got">How many patterns of <see cref="LessonGoal.Got"/> are matched after it.</param>
+/// <param name="Undo">Null on real nodes.</param>
+internal sealed record GoalMove(string Line, int Got, Action? Undo);
+
+/// <summary>What is known about the way from here to a goal.</summary>
+/// <param name="Next">A move that leads there; null if none is known.</param>
+/// <param name="DeadEnd">A sentence, only if it is certain that no move does.</param>
+internal sealed record GoalOutlook(string? Next, string? DeadEnd = null);
+
+/// <summary>A reader's moves towards a goal.</summary>
+/// <param name="Values">Those of the lesson's names before the first move.</param>
+/// <param name="Restart">Takes all moves back; null on real nodes.</param>
+internal sealed record GoalAttempt(Map<string, string> Values, Action? Restart)
+{
+    public Seq<GoalMove> Moves { get; init; }
+
+    /// <summary>Null until it is asked for, since a search takes a while.</summary>
+    public GoalOutlook? Outlook { get; init; }
+
+    public int Got => Moves.IsEmpty ? 0 : Moves[^1].Got;
+}
