@@ -26,6 +26,7 @@ public sealed class LearningTests
         foreach (var step in Course.Find(name).Steps)
         {
             var state = Send("run");
+            state = step.Goal is null ? state : Send("run");
             Assert.True(state.TextOrNull("phase") == "seen", $"{state}");
             if (!step.Commands[0].Line.StartsWith("lab experiment", StringComparison.Ordinal))
             {

@@ -32,6 +32,19 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
         why: There is no n8.
         """;
 
+    private const string OwnGoal = """
+        title: Mine
+        run: quorum
+        step: Cut
+        goal: Cut off two nodes.
+        button: Cut off n3 = partition isolate n3
+        pace: 200ms
+        do: partition isolate n2,n3
+        got: partition isolate
+        got: partition isolate
+        why: You cut them off.
+        """;
+
     public static TheoryData<string> Names => Classroom.Lessons(sharded: false);
 
     /// <summary>Every build plays them all on simulated nodes, in the tests of the playground.</summary>
@@ -73,6 +86,30 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
         await Says(lab, "lesson next", "No lesson is open", exit: 1);
     }
 
+    [Fact]
+    public async Task A_student_reaches_goals_at_the_console_in_the_checker_and_on_real_nodes()
+    {
+        var lab = await room.Lab("none");
+        await Says(lab, "lesson start paxos", "");
+        await Says(lab, "lesson next", "Level 1 of");
+        await Says(lab, "lesson next", "Goal: Get v2 chosen.");
+        await Says(lab, "lesson move \"model deliver 'Accept from n1'\"", "out of reach");
+        await Says(lab, "lesson undo", "Not yet");
+        await Says(lab, "lesson hint", "A move that leads there: model move");
+        await Says(lab, "model deliver \"Accept from n2\"", "v2");
+        await Says(lab, "lesson move", "You have reached the goal.");
+
+        await Says(lab, $"lesson load {await Save(lab, OwnGoal)}", "");
+        await Says(lab, "lesson next", "Step 1 of 1");
+        await Says(lab, "lesson next", "1) Cut off n3");
+        await Says(lab, "lesson move 2", "No move has the number 2", exit: 2);
+        await Says(lab, "lesson move 1", "Not yet");
+        await Says(lab, "lesson undo", "Real nodes cannot go back", exit: 1);
+        await Says(lab, "partition isolate n2 --add", "cut");
+        await Says(lab, "lesson move", "You have reached the goal.");
+        await Says(lab, "lesson stop", "");
+    }
+
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
     public async Task The_panel_shows_the_same_lesson_beside_the_stage()
@@ -84,17 +121,19 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
         await page.Press("Lessons");
         await page.Press("Start paxos");
         await page.Press("Run this");
-        await page.Shows(".tour [data-actor='n2/proposer']", "idle");
+        await page.Shows(".lesson", "step 1 of");
         await page.Press("Run this");
-        await page.Shows(".tour [data-actor='n1/acceptor']", "v1");
+        await page.Shows(".lesson", "Goal: Get v2 chosen.");
+        await page.ClickAsync(".tour:has(.goal-moves.open) .flight:has-text('v2')");
+        await page.Shows(".lesson", "✓ Get v2 chosen.");
 
         await page.Press("Lessons");
         await page.Press("Start raft-partition");
         await page.Shows(".lesson", "scenario start raft");
         await page.Press("Run this");
-        await page.ClickAsync(".lesson .answers button:has-text('It refuses red, as it has no majority')");
+        await page.Shows(".lesson", "step 1 of");
         await page.Press("Run this");
-        await page.Shows(".lesson .why.not", "n1 has not noticed the cut yet");
+        await page.Press("Show me");
         await page.Shows(".lesson .transcript", "not yet");
         await page.Shows(".side:has([data-node=n1]) ~ .side [data-node=n3]");
         var (ring, panel) = (await page.Locator("actor-stage").BoundingBoxAsync(), await page.Locator(".lesson").BoundingBoxAsync());

@@ -9,57 +9,59 @@ namespace ActorLab.Specs.Playground;
 public sealed class LearningSpecs
 {
     [ProgramFact("chromium", "chromium")]
-    public async Task A_reader_watches_predicts_explores_goes_back_and_returns_to_the_same_place()
+    public async Task A_reader_goes_wrong_undoes_it_reaches_the_goal_and_returns_to_the_same_place()
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open("#lesson/nothing");
         await page.Shows("page-notice", "no lesson called");
         await page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.NoPreference });
         await page.Visit("#lesson/paxos");
-        await page.Shows(".tour:has([data-phase=playing]) .flight");
-        await page.TourUntil(".lesson:has(.challenge):has-text('Chosen twice')");
-        await page.Press("Try it yourself");
-        await page.Shows("run-player actor-stage", "a majority accepted v1");
-        foreach (var offer in new[] { "propose v2", "n2/acceptor gets Accept", "n3/acceptor gets Accept" })
-        {
-            await page.ClickAsync($"run-player .way:has-text('{offer}')");
-            await page.Shows("run-player run-steps", offer);
-        }
-
-        await page.Shows("lesson-detour", "You have broken Consistency");
-        await page.ClickAsync("lesson-detour a");
-        await page.Shows(".tour run-verdict.holds");
-
-        await page.TourUntil(".lesson .answers:has-text('Yes, if it asks n3.')");
-        var step = await page.EvaluateAsync<int>("document.querySelector('.lesson progress').value");
-        await page.Press("Yes, if it asks n3.");
-        await page.Shows(".lesson .why.not", "n3 knows nothing");
+        await page.IsAtStep(1);
         await page.IsLegible();
         await page.IsAccessible();
+        await page.ClickAsync(".flight:has-text('v1')");
+        await page.Shows(".dead-end", "out of reach");
+        await page.Press("Undo");
+        await page.ClickAsync("[data-phase=goal] .flight:has-text('v2')");
+        await page.Shows(".screen", "Goal reached");
+        await page.Press("Next");
+        await page.IsAtStep(2);
+        await page.Press("Show me");
+        await page.Shows(".screen", "That is one way");
+
+        await page.Visit("#lesson/paxos/3");
+        await page.Press("Yes, if it asks n3.");
+        await page.Shows(".lesson .why.not", "The second answer comes from");
+        await page.IsAccessible();
+        var step = await page.EvaluateAsync<int>("Number(document.querySelector('.lesson').dataset.step)");
         await page.Press("Next");
         await page.IsAtStep(step + 1);
+        await page.Press("Back");
+        await page.Shows(".lesson .why.not", "The second answer comes from");
         await page.ReloadAsync();
         await page.IsAtStep(step + 1);
-        await page.Press("Back");
-        await page.Shows(".lesson .why.not", "n3 knows nothing");
         await page.TourUntil();
-        await page.Shows(".lesson", "0 of your 1 prediction");
+        await page.Shows(".screen a[href^='#puzzle/']", "Announce a value that is not chosen");
 
+        await page.ClickAsync(".lesson .more > button");
         await page.Press("Explore from here");
         await page.Shows("run-player .headline", "5 of 5");
         await page.Type("node kill n1");
         await page.GoBackAsync();
-        await page.Press("Start over");
+        await page.ClickAsync(".lesson .place button");
+        await page.Press("Choose one value");
         await page.IsAtStep(1);
         Assert.Empty(site.Errors);
     }
 
     [ProgramFact("chromium", "chromium")]
-    public Task Checks_and_experiments_run_too() => TakeAll(["locks", "proof-of-stake"]);
+    public Task Goals_in_the_checker_and_on_simulated_nodes_are_reached_by_clicks() =>
+        TakeAll(["locks", "cap", "proof-of-stake"]);
 
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
-    public Task Every_lesson_runs_to_its_end() => TakeAll(AlgorithmIndex.Course.All.Select(plan => plan.Name));
+    public Task Every_goal_is_reached_by_clicks_and_every_lesson_runs_to_its_end() =>
+        TakeAll(AlgorithmIndex.Course.All.Select(plan => plan.Name));
 
     private static async Task TakeAll(IEnumerable<string> lessons)
     {

@@ -18,7 +18,10 @@ public sealed class PathSpecs
         [
             ($$"""{"path": "beginner", {{AfterCap}} }""", ".begin a[href='#lesson/two-phase-commit']", "Continue"),
             ($$"""{"path": "classics", {{AfterCap}} }""", ".begin a[href='#lesson/pacelc']", "Continue"),
-            ("""{"lastLesson": "raft", "lessons": {"raft": {"answers": [0, null]}}}""", ".begin", "Continue: Raft, step 3 of"),
+            ("""{"lastLesson": "raft", "lessons": {"raft": {"answers": [0, null]}}}""", ".begin", "Continue: Raft, level 1 of"),
+            ("""{"lastLesson": "cap", "lessons": {"cap": {"answers": [0, 0, 0, 0, 0, 0, 0]}}}""", ".begin", "Continue: CAP, level 2 of"),
+            ("""{"lastLesson": "king", "lessons": {"king": {"answers": [0, null]}}}""", ".begin", "step 3 of"),
+            ("""{"lastLesson": "cap", "lessons": {"cap": {"answers": [0], "step": 999}}}""", ".begin", "Continue: CAP, level 3 of 3"),
             ("""{"lastLesson": {}, "lessons": {"raft": 1}, "puzzles": 2, "path": []}""", "[data-path=beginner] .go", "Start"),
             ("{", "[data-path=beginner] .go", "Start"),
         ];
@@ -46,7 +49,10 @@ public sealed class PathSpecs
         await page.Shows("run-puzzle", "Shown:");
         await page.ReloadAsync();
         await page.Shows("run-puzzle", "Shown:");
-        await page.ClickAsync("topic-tabs a:text-is('Puzzles')");
+        await page.ClickAsync("topic-tabs a:text-is('Learn')");
+        await page.ClickAsync(".lesson .place button:enabled");
+        await page.Shows(".levels a", "Get two nodes into the critical section");
+        await page.ClickAsync("dialog a:text-is('More puzzles')");
         Assert.DoesNotContain("Solved", await page.InnerTextAsync(".featured"), StringComparison.Ordinal);
 
         await page.ClickAsync(".featured a");

@@ -4,10 +4,10 @@ using ActorLab.Checking.Kernel;
 namespace ActorLab.Playground;
 
 /// <summary>A lesson's goal in a steered run: which steps the reader is offered, and whether they can still reach it.</summary>
-/// <param name="run">It is where the reader's turn begins.</param>
+/// <param name="walk">It is where the reader's turn begins.</param>
 /// <param name="step">Has the goal.</param>
 /// <param name="solution">Each move, with the line of a button if it is the first that this button makes.</param>
-internal sealed class ModelGoal(SteeredRun run, LessonStep step, List<(string Move, string? Button)> solution)
+internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Move, string? Button)> solution)
 {
     /// <summary>Each of these is put into words, to match the goal's patterns. That takes a browser some milliseconds.</summary>
     private const int MaxWorldsInWords = 120;
@@ -18,26 +18,28 @@ internal sealed class ModelGoal(SteeredRun run, LessonStep step, List<(string Mo
     private const string Broken = " is broken";
 
     private readonly LessonGoal _goal = step.Goal!;
-    private readonly Moment _start = run.Now;
+    private readonly Moment _start = walk.Run.Now;
 
     /// <summary>A crash in the middle of a turn would put a menu behind every message, so only a goal that needs one offers them.</summary>
     public required bool OffersTornTurns { get; init; }
 
     public LessonStep Step => step;
 
-    public bool IsAtStart => run.Now == _start;
+    private SteeredRun Run => walk.Run;
+
+    public bool IsAtStart => Run.Now == _start;
 
     public static bool IsTorn(StoryStep step) => step.Torn is not null || step.Boots.Any(boot => boot.Torn is not null);
 
     /// <summary>By the move of each step on offer, the message that it is about.</summary>
     public Dictionary<string, long?> Offered(Map<string, string> values) => Allowed(values).ToDictionary(
         offer => offer.Move,
-        offer => run.Now.Scene.Flights
+        offer => Run.Now.Scene.Flights
             .FirstOrDefault(flight => WorldScenes.CommandOn(flight.From, flight.To, flight.Message, offer.Step.Value) is not null)?.Id);
 
     public GoalOutlook Ponder(LessonState state)
     {
-        var made = run.Now.Path().Skip(_start.Number + 1).Select(moment => moment.Move).ToList();
+        var made = Run.Now.Path().Skip(_start.Number + 1).Select(moment => moment.Move).ToList();
         if (made.Count < solution.Count && made.SequenceEqual(solution.Take(made.Count).Select(known => known.Move)))
         {
             return new GoalOutlook(solution[made.Count].Button ?? LineOf(solution[made.Count].Move));
@@ -52,7 +54,7 @@ internal sealed class ModelGoal(SteeredRun run, LessonStep step, List<(string Mo
 
     private IEnumerable<Offer> Allowed(Map<string, string> values)
     {
-        var offers = _goal.Allowed.IsEmpty ? run.Offers : run.Offers.Zip(ModelWords.OfOffers(run))
+        var offers = _goal.Allowed.IsEmpty ? Run.Offers : Run.Offers.Zip(ModelWords.OfOffers(Run))
             .Where(pair => _goal.Allowed.Any(pattern => LinePattern.Match(pattern, pair.Second, values) is not null))
             .Select(pair => pair.First);
         return offers.Where(offer => OffersTornTurns || !IsTorn(offer.Step.Value));
@@ -62,21 +64,21 @@ internal sealed class ModelGoal(SteeredRun run, LessonStep step, List<(string Mo
     private GoalOutlook? AskChecker(LessonState state)
     {
         var wanted = step.Checks.SelectMany(check => check.See).ToList();
-        var property = run.Checker.Target.Properties.OfType<Property.Always>()
+        var property = Run.Checker.Target.Properties.OfType<Property.Always>()
             .FirstOrDefault(known => wanted.Exists(pattern => pattern.StartsWith(known.Name + Broken, StringComparison.Ordinal)));
-        if (property is null || run.Now.Scene.Ending is not null)
+        if (property is null || Run.Now.Scene.Ending is not null)
         {
             return null;
         }
 
-        var answer = new Question(run.Checker, run.Moves, _ => { }) { MaxWorlds = MaxWorlds }.WayToBreak(property);
+        var answer = new Question(Run.Checker, Run.Moves, _ => { }) { MaxWorlds = MaxWorlds }.WayToBreak(property);
         if (answer.Holds == true)
         {
             return DeadEnd($"In none of the states that can follow is {property.Name} broken.");
         }
 
         var isWholeGoal = wanted is [var only] && only == property.Name + Broken && _goal.Got.IsEmpty;
-        return isWholeGoal && answer.Way is [var move, ..] && _goal.Allowed.IsEmpty && Allowed(state.Values).Any(offer => offer.Move == move)
+        return isWholeGoal && answer.Way is [var move, ..] && Allowed(state.Values).Any(offer => offer.Move == move)
             ? new GoalOutlook(LineOf(move))
             : null;
     }
@@ -86,12 +88,12 @@ internal sealed class ModelGoal(SteeredRun run, LessonStep step, List<(string Mo
     {
         if (step.Checks.Any(check => check.Line != "model show"))
         {
-            return run.Offers.Count == 0 ? DeadEnd("Nothing more can happen.") : new GoalOutlook(null);
+            return Run.Offers.Count == 0 ? DeadEnd("Nothing more can happen.") : new GoalOutlook(null);
         }
 
-        var back = run.Bookmark();
+        var back = Run.Bookmark();
         var seen = new HashSet<string>();
-        var ways = new Queue<(Seq<string> Moves, int Got)>([([], state.Attempt!.Got)]);
+        var ways = new Queue<Seq<string>>([[]]);
         try
         {
             for (var tried = 0; ways.TryDequeue(out var way); tried++)
@@ -102,20 +104,15 @@ internal sealed class ModelGoal(SteeredRun run, LessonStep step, List<(string Mo
                 }
 
                 back();
-                foreach (var move in way.Moves)
+                var got = _goal.GotAfter(state.Attempt!.Got, [.. way.SelectMany(walk.Step)], state.Values);
+                if (!way.IsEmpty && got == _goal.Got.Count && Holds(state.Values))
                 {
-                    run.Take(move);
-                }
-
-                var got = way.Moves.IsEmpty ? way.Got : _goal.GotAfter(way.Got, run.Now.Scene.Told.Value.Select(ModelWords.Of), state.Values);
-                if (!way.Moves.IsEmpty && got == _goal.Got.Count && Holds(state.Values))
-                {
-                    return new GoalOutlook(LineOf(way.Moves[0]));
+                    return new GoalOutlook(LineOf(way[0]));
                 }
 
                 foreach (var offer in Allowed(state.Values).Where(offer => seen.Add(KeyOf(offer, got))))
                 {
-                    ways.Enqueue((way.Moves.Add(offer.Move), got));
+                    ways.Enqueue(way.Add(offer.Move));
                 }
             }
         }
@@ -125,7 +122,7 @@ internal sealed class ModelGoal(SteeredRun run, LessonStep step, List<(string Mo
         }
 
         // A button may make steps that the stage does not offer.
-        return !_goal.Allowed.IsEmpty && !_goal.Buttons.IsEmpty && run.Offers.Count > 0 ? new GoalOutlook(null)
+        return !_goal.Allowed.IsEmpty && !_goal.Buttons.IsEmpty && Run.Offers.Count > 0 ? new GoalOutlook(null)
             : DeadEnd(seen.Count == 0 ? "Nothing more can happen." : "The checker has tried all that can still happen.");
     }
 
@@ -136,7 +133,7 @@ internal sealed class ModelGoal(SteeredRun run, LessonStep step, List<(string Mo
     private bool Holds(Map<string, string> values)
     {
         var outputs = new List<Output>();
-        ModelWords.ShowState(run, new OutputWriter(outputs.Add));
+        ModelWords.ShowState(Run, new OutputWriter(outputs.Add));
         outputs.Add(new Output.Exit(ExitCode.Success));
         return step.Checks.All(check => new Observation(check, outputs, values).Miss is null);
     }

@@ -118,7 +118,7 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
         }
 
         back();
-        return new ModelGoal(run, state.Step, moves) { OffersTornTurns = isTorn };
+        return new ModelGoal(Walk, state.Step, moves) { OffersTornTurns = isTorn };
     }
 
     /// <summary>A step that opens a run begins after its first commands with <c>--at-once</c>, which are tried on a copy.</summary>

@@ -20,6 +20,7 @@ internal static class ModelSyntax
             Parameter.Flag("lossy", "any number of messages may be lost"),
             Parameter.Flag("fifo", "the messages of one link arrive in order"),
             Parameter.Flag("one-copy", "keep only one copy of a message in flight"),
+            Parameter.Flag("quick-local", "a message within a node arrives at once"),
         ]);
 
     public static Command Offers { get; } = FaultSyntax.Of("model offers", "Lists what can happen next.", []);

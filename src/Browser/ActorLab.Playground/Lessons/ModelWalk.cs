@@ -11,7 +11,9 @@ internal sealed class ModelWalk
     private const int MaxMarks = 100;
 
     private readonly SteeredRun _run;
+    private readonly bool _isQuickLocally;
     private readonly Dictionary<string, Moment> _marks = [];
+    private List<string> _lastWords = [];
 
     /// <param name="algorithms">Has the scenario.</param>
     /// <param name="opening">The arguments of <c>model open</c>.</param>
@@ -20,7 +22,8 @@ internal sealed class ModelWalk
     public ModelWalk(AlgorithmSet algorithms, CommandContext opening, Reel reel, Lock gate)
     {
         _run = SteeredRun.Of(algorithms, ModelSyntax.SetupOf(algorithms, opening));
-        _run.Take(Find(opening.TextOrNull("start") ?? "*", opening).Move);
+        _isQuickLocally = opening.Flag("quick-local");
+        Step(Find(opening.TextOrNull("start") ?? "*", opening).Move);
         var kind = _run.Setup.Name.Contains(':') ? "A flawed attempt" : "The model checker";
         Camera = new RunCamera(reel, _run, $"{kind}, one chosen step at a time", gate);
     }
@@ -28,6 +31,20 @@ internal sealed class ModelWalk
     public RunCamera Camera { get; }
 
     public SteeredRun Run => _run;
+
+    /// <summary>Takes a move, and then the messages within nodes if those are quick.</summary>
+    /// <returns>The turns, in words.</returns>
+    public List<string> Step(string move)
+    {
+        _run.Take(move);
+        _lastWords = WordsOfLastStep();
+        for (var count = 0; _isQuickLocally && count < MaxMessagesAtOnce && _run.TryTake(IsLocal); count++)
+        {
+            _lastWords.AddRange(WordsOfLastStep());
+        }
+
+        return _lastWords;
+    }
 
     public void Show(CommandContext c) => ModelWords.ShowState(_run, c);
 
@@ -55,7 +72,8 @@ internal sealed class ModelWalk
         var answer = new Question(_run.Checker, _run.Moves, progress).CanItBreak();
         foreach (var move in answer.Way)
         {
-            Step(move, c);
+            _run.Take(move);
+            Tell(WordsOfLastStep(), c);
             Camera.Shoot();
         }
 
@@ -125,7 +143,7 @@ internal sealed class ModelWalk
         var from = _run.Now.Number;
         foreach (var move in moves)
         {
-            Step(move, c);
+            Tell(Step(move), c);
             if (!ModelSyntax.IsAtOnce(c))
             {
                 Camera.Shoot();
@@ -145,14 +163,12 @@ internal sealed class ModelWalk
         ModelWords.ShowViolations(_run, c);
     }
 
-    private void Step(string move, CommandContext c)
-    {
-        _run.Take(move);
-        foreach (var turn in _run.Now.Scene.Told.Value)
-        {
-            c.Line(ModelWords.Of(turn));
-        }
-    }
+    private static void Tell(List<string> lines, CommandContext c) => lines.ForEach(line => c.Line(line));
+
+    private static bool IsLocal(StoryStep step) =>
+        step is { Kind: StepKind.Deliver, Torn: null, Input: Input.Deliver letter } && letter.Sender.Node == step.Where.Node;
+
+    private List<string> WordsOfLastStep() => [.. _run.Now.Scene.Told.Value.Select(ModelWords.Of)];
 
     private IEnumerable<string> MovesOnMessages(CommandContext c, params StepKind[] kinds)
     {
@@ -166,7 +182,7 @@ internal sealed class ModelWalk
             }
 
             yield return oldest.Move;
-            if (until.Any(pattern => _run.Now.Scene.Told.Value.Any(turn => Matches(pattern, ModelWords.Of(turn)))))
+            if (until.Any(pattern => _lastWords.Exists(line => Matches(pattern, line))))
             {
                 yield break;
             }

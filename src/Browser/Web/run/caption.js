@@ -38,8 +38,10 @@ const isAboutActors = akka =>
 
 export class RunCaption extends HTMLElement {
   /** @param {import("./backend.js").Backend} backend */
-  constructor(backend) {
+  constructor(backend, skipsLocalSteps = false) {
     super();
+    /** @param {import("./backend.js").Turn} turn */
+    const isChosen = ({ isLocal, highlight, answers }) => !skipsLocalSteps || !isLocal || Boolean(highlight) || answers;
     backend.frames.add(frame => {
       const { akka, isApplication } = frame;
       this.hidden = isStandalone(akka) && !akka?.actors;
@@ -47,8 +49,9 @@ export class RunCaption extends HTMLElement {
       if (ofActors !== undefined) return update(this, ofActors, () => make("p", {}, ofActors));
       if (akka && isApplication) return update(this, [akka.explanation[0], akka.events[0]], () => captionOfCluster(akka));
       const turns = backend.scenario?.time?.steps.map(step => step.turn) ?? [];
-      // Whoever steers has just chosen the last step, whatever it did.
-      const turn = (frame.play?.saved.setup.steered ? undefined : [...turns].reverse().find(isEvent)) ?? turns.at(-1);
+      // Whoever steers has just chosen the last step, whatever it did. A lesson may add those within a node.
+      const isWanted = frame.play?.saved.setup.steered ? isChosen : isEvent;
+      const turn = [...turns].reverse().find(isWanted) ?? turns.at(-1);
       const { actors, numberName } = viewOf(frame, backend.scenario);
       const inks = inksOf(actors);
       /** @param {string} text */

@@ -65,6 +65,7 @@ export class GoalControls {
     const goal = lesson?.phase === "goal" ? lesson.goal : undefined;
     const isModel = this.#backend.frame?.nodes.length === 0;
     this.#lesson = goal ? lesson : undefined;
+    this.element.classList.toggle("open", Boolean(goal));
     /** @type {(label: string, line: string) => Element} */
     const named = (label, line) => button(label, () => this.#backend.move?.(line), { "data-line": line });
     put(this.element, goal && [

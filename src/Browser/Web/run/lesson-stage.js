@@ -35,6 +35,7 @@ export class LessonStage {
   #interleaving = make("div", { class: "interleaving scroll", tabindex: 0 });
   #range = { from: 0, to: 0 };
   #showsFields = false;
+  #speaksOfVerdict = false;
   /** @type {FigureWish | undefined} That of a step whose first frame has yet to come. */
   #figure;
 
@@ -48,7 +49,7 @@ export class LessonStage {
     verdict.dataset.part = "verdict";
     side.hidden = true;
     put(side);
-    put(this.#told, new RunCaption(this.backend));
+    put(this.#told, new RunCaption(this.backend, true));
     centre.append(this.#interleaving, make("div", { "class": "caption", "data-part": "caption" }, this.#note, this.#told), this.goal.element, verdict);
     state.want(false);
     this.backend.frames.add(() => this.#show());
@@ -68,6 +69,7 @@ export class LessonStage {
     this.#range = { from: film?.from ?? shots.from, to: shots.to };
     this.#figure = { title: figureIn(look), isStepped };
     this.#showsFields = showsFields;
+    this.#speaksOfVerdict = look.includes("verdict");
     this.again.disabled = !film || this.#range.from === shots.to;
     await (film ? this.backend.play(this.#range, film) : this.backend.show(shots.to));
   }
@@ -77,7 +79,7 @@ export class LessonStage {
     if (!shot) return;
     const note = noteOf(shot);
     this.view.classList.remove("blank");
-    this.view.verdict.hidden = !scenario?.verdicts?.some(verdict => verdict.standing !== "idle");
+    this.view.verdict.hidden = !scenario?.verdicts?.some(({ standing }) => this.#speaksOfVerdict ? standing !== "idle" : standing === "broken");
     say(this.source, shot.source);
     update(this.#note, [at, shot.frame.play?.saved], () => note);
     this.#told.hidden = note !== undefined;

@@ -76,7 +76,8 @@ internal sealed partial class LessonSession
     private static LessonState WithMove(LessonState state, string line, IReadOnlyList<Output> outputs, Action? undo)
     {
         var attempt = state.Attempt!;
-        var got = state.Step.Goal!.GotAfter(attempt.Got, outputs.SelectMany(Observation.LinesOf), state.Values);
+        var lines = outputs.SelectMany(Observation.LinesOf);
+        var got = state.Step.Goal!.GotAfter(attempt.Got, state.Step.IsForModel ? lines : lines.Prepend(line), state.Values);
         return state with
         {
             Attempt = attempt with { Moves = attempt.Moves.Add(new GoalMove(line, got, undo)), Outlook = null },

@@ -41,9 +41,14 @@ public sealed class LessonFileTests
             step.Commands.ToList());
     }
 
-    [Fact]
-    public void An_indented_but_continues_a_text() =>
-        Assert.Equal("W but: X", LessonFile.Parse("f", Head + "do: node list\nwhy: W\n  but: X", "f").Steps[0].Why);
+    [Theory]
+    [InlineData("but")]
+    [InlineData("level")]
+    [InlineData("goal")]
+    [InlineData("hint")]
+    [InlineData("code")]
+    public void An_indented_key_that_is_newer_than_a_released_file_continues_a_text(string key) =>
+        Assert.Equal($"W {key}: X", LessonFile.Parse("f", Head + $"do: node list\nwhy: W\n  {key}: X", "f").Steps[0].Why);
 
     [Theory]
     [InlineData("", "f is not a lesson")]
@@ -74,15 +79,28 @@ public sealed class LessonFileTests
     [InlineData(Head + "do: lab check increment --out=story", "line 3: A lesson cannot use the switch --out")]
     [InlineData(Head + "do: lab check ../increment", "line 3: A lesson names no files")]
     [InlineData(Head + "do: lab check @arguments", "line 3: A lesson names no files")]
+    [InlineData(Head + "do: node list\nwhy: W\nlevel: L\nstep: S", "line 5: The first step needs a level: too")]
+    [InlineData("title: T\nlevel: L\nsay: S", "line 3: A level begins with a step")]
+    [InlineData("title: T\nlevel: L", "line 2: A level begins with a step")]
+    [InlineData(Head + "hint: H\ndo: node list\nwhy: W", "line 3: hint: belongs to a goal")]
+    [InlineData(Head + "goal: G\nagain: G", "line 4: A step has at most one goal")]
+    [InlineData(Head + "do: node list\ngoal: G\ncheck: node list\nwhy: W", "line 4: This goal has no solution")]
+    [InlineData(Head + "goal: G\ndo: node kill n1\nwhy: W", "line 3: Nothing says when this goal is reached")]
+    [InlineData(Head + "goal: G\ncheck: node list\ndo: node kill n1\nwhy: W", "line 3: Write check: after the solution")]
+    [InlineData(Head + "goal: G\npredict: P\ndo: node kill n1\ngot: n1", "line 3: A step has a goal or a prediction")]
+    [InlineData(Head + "goal: G\nbutton: Kill\ndo: node kill n1\ngot: n1", "line 4: button: needs a label and a command")]
+    [InlineData(Head + "goal: G\nbutton: B = lesson next\ndo: node kill n1\ngot: n1", "line 4: A lesson cannot run the commands")]
+    [InlineData(Head + "goal: G\nbutton: B = node add --app x\ndo: node kill n1\ngot: n1", "line 4: A lesson cannot build")]
+    [InlineData(Head + "goal: G\npace: soon\ndo: node kill n1\ngot: n1", "line 4: pace: needs a time")]
     public void A_mistake_is_named_with_its_line(string text, string sentence) =>
         Assert.Contains(sentence, Assert.Throws<BadInput>(() => LessonFile.Parse("f", text, "f")).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void A_lesson_has_at_most_twenty_steps()
+    public void A_lesson_has_at_most_120_steps()
     {
-        Assert.Equal(40, LessonFile.Parse("f", With(40), "f").Steps.Count);
-        var refusal = Assert.Throws<BadInput>(() => LessonFile.Parse("f", With(41), "f"));
-        Assert.Equal("f, line 122: A lesson has at most 40 steps.", refusal.Message);
+        Assert.Equal(120, LessonFile.Parse("f", With(120), "f").Steps.Count);
+        var refusal = Assert.Throws<BadInput>(() => LessonFile.Parse("f", With(121), "f"));
+        Assert.Equal("f, line 362: A lesson has at most 120 steps.", refusal.Message);
 
         static string With(int steps) => "title: T\n" + string.Concat(Enumerable.Repeat("step: S\ndo: node list\nwhy: W\n", steps));
     }

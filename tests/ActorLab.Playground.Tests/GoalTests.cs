@@ -1,0 +1,143 @@
+using System.Text.Json.Nodes;
+using ActorLab.Lab;
+using ActorLab.Playground;
+
+namespace ActorLab.Tests.Playground;
+
+/// <summary>A reader's moves towards the goals of lessons, in the playground's engine.</summary>
+public sealed class GoalTests
+{
+    private const int MaxMoves = 30;
+
+    private const string ChosenTwice = """
+        title: T
+        step: S
+        do: model open paxos:accepts-every-value --set learners=0,lossy=1 --property Consistency
+        do: model take "propose v1"
+        do: model deliver
+        do: model take "propose v2"
+        goal: G
+        do: model deliver "to n1; to n2"
+        check: model show
+        see: Consistency is broken
+        why: W
+        step: After
+        do: model show
+        see: n3/acceptor: * accepted v1
+        why: W
+        """;
+
+    private readonly Page _page = new();
+
+    public static TheoryData<string> Names => LearningTests.Names;
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    [Trait("Tier", "CI")]
+    public void Each_goal_is_reached_by_its_hints_and_not_by_doing_nothing(string name)
+    {
+        foreach (var (place, step) in new Course(Page.Algorithms).Find(name).Steps.Index().Where(pair => pair.Item.Goal is not null))
+        {
+            Start(name, step: place + 1);
+            var state = Send("run");
+            for (var waits = 0; waits < 3; waits++)
+            {
+                Assert.True(Move(LessonGoal.Wait).TextOrNull("phase") == "goal", $"Waiting reaches: {step.Goal!.Text}");
+            }
+
+            for (var waits = 0; waits < 3; waits++)
+            {
+                state = Send("undo");
+            }
+
+            for (var moves = 0; state.TextOrNull("phase") == "goal" && moves < MaxMoves; moves++)
+            {
+                state = Move(Send("ponder")["goal"]!.TextOrNull("next") ?? LessonGoal.Wait);
+            }
+
+            Assert.True(state.TextOrNull("phase") == "seen", $"{step.Goal!.Text} {state}");
+        }
+    }
+
+    [Fact]
+    public void Another_way_counts_and_the_lesson_goes_on_from_its_own()
+    {
+        Pose(ChosenTwice);
+        Assert.Equal("goal", Move("model deliver \"to n3\"").Text("phase"));
+        Assert.Equal("seen", Move("model deliver \"to n2\"").Text("phase"));
+
+        Send("advance");
+
+        Assert.Equal("seen", Send("run").Text("phase"));
+    }
+
+    [Theory]
+    [InlineData("Consistency is broken", "In none of the states that can follow")]
+    [InlineData("a majority accepted v2", "has tried all that can still happen")]
+    public void A_dead_end_is_named_only_while_it_is_one(string pattern, string reason)
+    {
+        Pose(ChosenTwice.Replace("Consistency is broken", pattern, StringComparison.Ordinal));
+        Move("model drop \"to n1\"");
+        var detour = Send("ponder")["goal"]!;
+        Assert.Null(detour["deadEnd"]);
+        Assert.Matches("^model move .*n[23]/acceptor", detour.Text("next"));
+
+        Move("model drop \"to n2\"");
+        Assert.Contains(reason, Send("ponder")["goal"]!.Text("deadEnd"), StringComparison.Ordinal);
+
+        Send("undo");
+        Assert.Null(Send("ponder")["goal"]!["deadEnd"]);
+    }
+
+    [Fact]
+    public void An_attack_that_is_meant_to_fail_ends_when_nothing_can_come_of_it()
+    {
+        Pose(ChosenTwice.Replace("goal:", "again:", StringComparison.Ordinal));
+        Move("model drop");
+        Assert.Equal("seen", Send("ponder").Text("phase"));
+    }
+
+    [Fact]
+    public void Undoing_uses_up_no_branches_and_a_refused_move_is_none()
+    {
+        Pose(ChosenTwice);
+        for (var round = 0; round <= 2 * Branches<Moment>.MaxBranches; round++)
+        {
+            Assert.Equal(1, Move($"model drop \"to n{1 + (round % 3)}\"")["goal"]!.Count("moves"));
+            Send("undo");
+        }
+
+        Assert.Contains("cannot happen", Move("model move nothing").Text("error"), StringComparison.Ordinal);
+        Assert.Contains("runs no program", Move("lab check increment").Text("error"), StringComparison.Ordinal);
+        Assert.Equal("You have made no move yet.", Send("undo").Text("error"));
+        Assert.Equal("seen", Send("run").Text("phase"));
+        Assert.Contains("No goal is open", Move("model deliver").Text("error"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Undo_takes_back_what_simulated_nodes_have_done()
+    {
+        Pose("title: T\nstep: S\ngoal: G\ndo: node kill n1,n2\ncheck: node list\nsee: n1 stopped\nsee: n2 stopped\nwhy: W");
+        Move("node kill n1");
+        Send("undo");
+        Assert.Equal("goal", Move("node kill n2").Text("phase"));
+        Assert.Equal("seen", Move("node kill n1").Text("phase"));
+    }
+
+    private void Pose(string text)
+    {
+        Start("pacelc", text);
+        Assert.Equal("goal", Send("run").Text("phase"));
+    }
+
+    private void Start(string name, string? text = null, int step = 1)
+    {
+        var source = BuiltSite.Json($"lessons/{name}.json")["source"]!;
+        source["text"] = text ?? source.Text("text");
+        _page.Ask("lesson", ("command", "start"), ("source", source), ("step", step));
+    }
+
+    private JsonNode Send(string command) => _page.Ask("lesson", ("command", command));
+
+    private JsonNode Move(string line) => _page.Ask("lesson", ("command", "move"), ("line", line));
+}
