@@ -117,7 +117,7 @@ public sealed class GoalTests
     [Fact]
     public void Undo_takes_back_what_simulated_nodes_have_done()
     {
-        Pose("title: T\nstep: S\ngoal: G\ndo: node kill n1,n2\ncheck: node list\nsee: n1 stopped\nsee: n2 stopped\nwhy: W");
+        Pose("title: T\nstep: S\ngoal: G\ndo: node kill n1,n2\ncheck: node list\nnot: n1 running\nnot: n2 running\nwhy: W");
         Move("node kill n1");
         Send("undo");
         Assert.Equal("goal", Move("node kill n2").Text("phase"));

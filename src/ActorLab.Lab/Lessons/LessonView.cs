@@ -146,7 +146,7 @@ internal sealed class LessonView(OutputWriter output, bool? hasShortcuts)
 
         if (state is { Attempt: not null, Step.Goal: { } goal })
         {
-            output.Line(goal.IsRetry ? "This time the attack has failed." : "You have reached the goal.", Tone.Good);
+            output.Line(goal.IsRetry ? "It cannot be done." : "You have reached the goal.", Tone.Good);
         }
 
         if (state.Step.Why != "")

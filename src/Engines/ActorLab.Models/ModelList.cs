@@ -27,5 +27,5 @@ public static class ModelList
     ];
 
     /// <summary>The lessons on these models, which belong to no algorithm.</summary>
-    public static Seq<Lesson> Lessons => Lesson.Embedded(typeof(ModelList), "locks", "dijkstra");
+    public static Seq<Lesson> Lessons => Lesson.Embedded(typeof(ModelList), "locks", "dijkstra", "linearizability");
 }

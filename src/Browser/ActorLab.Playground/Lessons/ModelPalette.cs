@@ -10,6 +10,9 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
     private ModelWalk? _walk;
     private ModelGoal? _goal;
 
+    /// <summary>Null unless a history was begun after the last run.</summary>
+    private HistoryOrder? _order;
+
     public Reel Reel { get; } = new();
 
     public Palette Palette => field ??= new(LessonCommand.ModelPalette, ModelSyntax.Summary,
@@ -25,9 +28,14 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
         With(ModelSyntax.Back, (c, _) => Walk.Back(c)),
         With(ModelSyntax.Check, (c, progress) => Walk.Check(c, progress)),
         With(ModelSyntax.Values, (c, progress) => Walk.Values(c, progress)),
+        With(ModelSyntax.History, (c, _) => Show(HistoryOrder.Parse(ModelSyntax.PatternsIn(c, "operations")), c)),
+        With(ModelSyntax.Place, (c, _) => Show(Order.With(c.Text("who")), c)),
+        With(ModelSyntax.Order, (c, _) => Judge(c)),
     ]);
 
     private ModelWalk Walk => _walk ?? throw new CommandFailed("No run is open: model open begins one.");
+
+    private HistoryOrder Order => _order ?? throw new CommandFailed("No history is open: model history begins one.");
 
     public bool Introduce(LessonStep step)
     {
@@ -54,7 +62,11 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
     {
         lock (_gate)
         {
-            if (state.Step.IsForModel && _walk is { } walk)
+            if (state.Step.IsForModel && _order is { } order)
+            {
+                Reel.Add(ShotWeight.Essential, order.ToShot);
+            }
+            else if (state.Step.IsForModel && _walk is { } walk)
             {
                 _goal = state.Attempt!.Moves.IsEmpty ? Reel.Unfilmed(() => Solve(state)) : _goal;
                 walk.Camera.Pose(_goal!.Offered(state.Values), note: _goal.IsAtStart ? "" : null);
@@ -66,6 +78,11 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
     {
         lock (_gate)
         {
+            if (step.IsForModel && _order is { } order)
+            {
+                return () => _order = order;
+            }
+
             if (!step.IsForModel || _walk is not { } walk)
             {
                 return null;
@@ -77,6 +94,7 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
                 lock (_gate)
                 {
                     _walk = walk;
+                    _order = null;
                     back();
                 }
             };
@@ -87,6 +105,11 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
     {
         lock (_gate)
         {
+            if (state.Step.IsForModel && _order is { } order)
+            {
+                return order.Ponder(state.Step.Goal!);
+            }
+
             return ReferenceEquals(_goal?.Step, state.Step) ? _goal.Ponder(state) : null;
         }
     }
@@ -126,6 +149,14 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
     {
         var palettes = new PaletteSet([Palette]);
         var calls = lines.ConvertAll(line => Commands.Parse(line, palettes, []));
+        var order = calls[0].Command == ModelSyntax.History.Name ? HistoryOrder.Parse(ModelSyntax.PatternsIn(calls[0].Given, "operations"))
+            : calls[0].Command == ModelSyntax.Open.Name ? null : _order;
+        if (order is not null)
+        {
+            Reel.Add(ShotWeight.Essential, order.ToShot);
+            return;
+        }
+
         if (calls[0].Command == ModelSyntax.Back.Name)
         {
             Walk.PreviewBack(calls[0].Given);
@@ -157,8 +188,22 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
     private void Open(CommandContext c)
     {
         _walk = NewWalk(c);
+        _order = null;
         _walk.Camera.Shoot();
         _walk.Show(c);
+    }
+
+    private void Show(HistoryOrder order, CommandContext c)
+    {
+        _order = order;
+        Reel.Add(ShotWeight.Essential, order.ToShot);
+        c.Line(order.Describe());
+    }
+
+    private void Judge(CommandContext c)
+    {
+        c.Line(Order.Describe());
+        c.Line((Order with { Placed = [] }).CanBeCompleted() ? "The checker finds an order." : "The checker finds no order.", Tone.Strong);
     }
 
     private Command With(Command syntax, Action<CommandContext, Action<CheckProgress>> handle) => syntax with

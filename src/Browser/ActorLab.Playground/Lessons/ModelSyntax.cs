@@ -51,6 +51,16 @@ internal static class ModelSyntax
     public static Command Back { get; } =
         FaultSyntax.Of("model back before", "Returns to a marked moment.", [Parameter.Text("name", "that of the mark", 40)]);
 
+    public static Command History { get; } = FaultSyntax.Of(
+        "model history \"Ann writes 1 0-6; Bob reads 1 2-4\"", "Begins a history whose operations you put in order.",
+        [Parameter.Text("operations", "who reads or writes which number, and from when to when; separated by semicolons")]);
+
+    public static Command Place { get; } =
+        FaultSyntax.Of("model place Ann", "Makes an operation the next one of the order.", [Parameter.Text("who", "its person", 20)]);
+
+    public static Command Order { get; } =
+        FaultSyntax.Of("model order", "Shows the order so far, and asks the checker whether the history has one.", []);
+
     public static bool IsAtOnce(CommandContext c) => c.Flag(AtOnce.Name);
 
     public static string[] PatternsIn(CommandContext c, string parameter) =>

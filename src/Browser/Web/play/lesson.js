@@ -119,6 +119,7 @@ class Tour {
     const { phase, goal, say, shots } = this.#lesson;
     this.#isExplained = false;
     this.#hasHinted = false;
+    this.#stage.backend.palettes = [];
     this.#draw(this.#lesson, "waiting");
     if (!goal || phase !== "ready" || shots?.to === 0) await this.#stage.show(this.#lesson);
     if (action !== this.#actions) return;
@@ -158,6 +159,7 @@ class Tour {
       this.#draw(before, "waiting");
       await this.#run.ask({ command: "move", line });
       this.#draw(before, "playing");
+      if (this.#lesson.phase !== "goal") this.#stage.backend.palettes = [];
       await this.#stage.show(this.#lesson, { from: before.shots?.to, isBrisk: true });
     });
     if (hasMoved && this.#lesson.phase === "goal" && before.isStepped) await this.#ponder();
@@ -254,7 +256,7 @@ class Tour {
     this.#tell(activity === "waiting" && this.#run.isStarting && "Starting .NET in your browser…");
     put(this.#foot, this.#footOf(lesson, activity));
     Object.assign(this.element.dataset, { phase: activity ?? phase, step: lesson.number });
-    this.#explorer.disabled = !shots;
+    this.#explorer.disabled = !shots || !this.#stage.backend.frame?.play;
     this.#stage.goal.show(activity && !goal ? undefined : lesson);
     this.#evidence.show(lesson);
     this.highlight(lesson);

@@ -83,7 +83,8 @@ export class LessonStage {
     say(this.source, shot.source);
     update(this.#note, [at, shot.frame.play?.saved], () => note);
     this.#told.hidden = note !== undefined;
-    this.#interleaving.hidden = shot.frame.nodes.length > 0;
+    this.view.classList.toggle("figure-only", !shot.frame.play);
+    this.#interleaving.hidden = shot.frame.nodes.length > 0 || !shot.frame.play;
     put(this.#interleaving, !this.#interleaving.hidden && interleavingOf(scenario?.time?.steps ?? []));
     this.#interleaving.querySelector("tr:last-child")?.scrollIntoView({ block: "nearest" });
     if (this.#figure) {
