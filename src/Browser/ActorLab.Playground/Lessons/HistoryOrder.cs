@@ -57,8 +57,7 @@ internal sealed partial record HistoryOrder(Seq<HistoryOrder.Operation> Operatio
             var client = new Address(new NodeId($"n{number + 1}"), "client");
             return new HistoryOperation(client, 1, command, from, to, Outcome.Ok, operation.IsWrite ? null : value);
         });
-        var options = LinearizabilityOptions.Default with { Threads = 1 };
-        var result = LinearizabilityChecker.Check(new History([.. history.OrderBy(one => one.InvokedAt)]), RegisterModel, options);
+        var result = LinearizabilityChecker.Check(new History([.. history.OrderBy(one => one.InvokedAt)]), RegisterModel);
         return result.Verdict == LinearizabilityVerdict.Linearizable;
     }
 
