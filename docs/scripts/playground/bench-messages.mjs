@@ -1,6 +1,6 @@
 // Measures what the record of messages costs in the browser: the bank with and without it, by turns.
-// After the address, it takes the parts to run: cost, and hour. Without a name, it runs the first.
-import { address, launch, report } from "./browser.mjs";
+// After the address, it takes the parts to run: cost, crowd and hour. Without a name, it runs the first.
+import { address, launch, report, timed } from "./browser.mjs";
 
 const ROUNDS = 7;
 const WARM_SECONDS = 10;
@@ -47,6 +47,26 @@ async function cost() {
   }
 }
 
+/** Steps the page itself, with the actors in view, until the browser has drawn each step. */
+async function crowd() {
+  await page.evaluate(async () => {
+    const { backend } = document.querySelector("akka-player");
+    await backend.open({ setup: { name: "akka", values: { rate: 100, accounts: 1500 } }, branches: [["@60000000"]] });
+    backend.pause();
+    await backend.lookAtActors({});
+  });
+  const times = [];
+  for (let step = 0; step < 40; step++) {
+    times.push(await timed(() => page.evaluate(async () => {
+      await document.querySelector("akka-player").backend.tryTo({ do: "next-message" });
+      await new Promise(requestAnimationFrame);
+    })));
+  }
+  const entities = await page.evaluate(() => document.querySelector("akka-player").backend.frame.akka.nodes
+    .flatMap(node => node.view.regions ?? []).flatMap(region => region.shards).reduce((sum, shard) => sum + shard.entities, 0));
+  report(`"Next message" among ${entities} entities`, times);
+}
+
 /** The memory of WebAssembly never shrinks, so its size at the end is its peak. */
 async function hour() {
   await open(4, true);
@@ -62,5 +82,6 @@ async function hour() {
 
 const parts = process.argv.length > 3 ? process.argv.slice(3) : ["cost"];
 if (parts.includes("cost")) await cost();
+if (parts.includes("crowd")) await crowd();
 if (parts.includes("hour")) await hour();
 await browser.close();

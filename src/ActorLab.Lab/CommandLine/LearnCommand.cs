@@ -102,7 +102,11 @@ internal static class LearnCommand
             throw new CommandFailed("The lesson was stopped.");
         }
 
-        var options = new PbmOptions { Address = new PbmAddress("127.0.0.1", page.Port.Port), Expand = line => LessonPalette.Expand(line, session.Current.State?.Phase == LessonPhase.Goal) };
+        var options = new PbmOptions
+        {
+            Address = new PbmAddress("127.0.0.1", page.Port.Port),
+            Expand = line => LessonPalette.Expand(line, isAtGoal: session.Current.State?.Phase == LessonPhase.Goal),
+        };
         using var client = new PbmClient(options.Address, () => lab.Token);
         return await PbmPrompt.Run(new PbmSession(client, io), options, signals.Token).ConfigureAwait(false);
     }

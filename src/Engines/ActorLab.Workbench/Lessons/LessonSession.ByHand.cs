@@ -9,9 +9,10 @@ internal sealed partial class LessonSession
     /// <summary>Returns a listener if the call is the command that the lesson would run next.</summary>
     public Action<Output>? Overhear(Console.Call call)
     {
-        if (Current.State is { Phase: LessonPhase.Goal } && call.Palette is not (PaletteName or "live"))
+        if (Current.State is { Phase: LessonPhase.Goal } posed && call.Palette is not (PaletteName or "live"))
         {
-            return Listen(outputs => HeardMove(call, outputs));
+            var undo = stage?.Bookmark(posed.Step);
+            return Listen(outputs => HeardMove(call, outputs, undo));
         }
 
         if (Awaited() is not ({ IsForLab: false } command, var line) || !IsSame(call, line))
@@ -59,15 +60,22 @@ internal sealed partial class LessonSession
             : (null, "");
 
     /// <summary>A command that was given beside the lesson is a move too. The goal is checked at the next one, or on request.</summary>
-    private void HeardMove(Console.Call call, IReadOnlyList<Output> outputs)
+    private void HeardMove(Console.Call call, IReadOnlyList<Output> outputs, Action? undo)
     {
+        // In the checker, a command that only looks is no move, and neither is one that was refused.
+        var isModelMove = call.Command is "take" or "move" or "deliver" or "drop" or "check" or "place";
+        if (call.Palette == LessonCommand.ModelPalette ? !isModelMove || outputs[^1] is not Output.Exit { Code: ExitCode.Success }
+            : undo is not null)
+        {
+            return;
+        }
+
         lock (_gate)
         {
             if (_running is null && _state is { Phase: LessonPhase.Goal, Attempt.Moves.Count: < MaxMoves } state)
             {
-                var line = string.Join(' ', [call.Palette, call.Command, .. call.Arguments.Values.SelectMany(words => words).Select(ShellWord.Of)]);
-                var moves = state.Attempt.Moves;
-                var undo = moves.IsEmpty ? state.Attempt.Restart : moves[^1].Undo;
+                var values = call.Arguments.Values.SelectMany(words => words).Select(ShellWord.Of);
+                var line = string.Join(' ', [call.Palette, call.Command, .. values]);
                 _state = WithShots(state, Continue(WithMove(state, line, [.. outputs.SkipLast(1)], undo)));
                 _version++;
             }

@@ -145,7 +145,7 @@ internal sealed partial class LessonSession
         return values;
     }
 
-    /// <summary>The first command of the solution that the student has yet to give. If the solution waits before it, that is to wait.</summary>
+    /// <summary>The first command of the solution that the student has yet to give, unless the solution waits before it.</summary>
     private async Task<string> NextOfSolution(LessonState state, CancellationToken stopped)
     {
         var made = new Queue<string>(state.Attempt!.Moves.Select(move => move.Line));

@@ -31,7 +31,8 @@ public sealed class LevelTests(Xunit.Abstractions.ITestOutputHelper output)
     {
         var plan = AlgorithmIndex.Course.Find(name);
         Assert.True(plan.HasLevels);
-        Assert.DoesNotContain(plan.Levels, level => plan.Steps.Take(level.Last).Skip(level.First - 1).SelectMany(ScreensOf).Count() > MaxScreens);
+        Assert.DoesNotContain(
+            plan.Levels, level => plan.Steps.Take(level.Last).Skip(level.First - 1).SelectMany(ScreensOf).Count() > MaxScreens);
         Assert.DoesNotContain(plan.Steps.SelectMany(ScreensOf), screen => WordsIn(screen) > MaxWords);
     }
 
@@ -41,11 +42,12 @@ public sealed class LevelTests(Xunit.Abstractions.ITestOutputHelper output)
         var steps = OnPaths.SelectMany(name => AlgorithmIndex.Course.Find(name).Steps).ToList();
         var counts = steps.SelectMany(ScreensOf).Select(WordsIn).Order().ToList();
         var median = counts[counts.Count / 2];
-        output.WriteLine($"{steps.Count(step => step.Goal is not null)} goals in {steps.Count} steps; {counts.Count} screens, median {median}");
+        var goals = steps.Count(step => step.Goal is not null);
+        output.WriteLine($"{goals} goals in {steps.Count} steps; {counts.Count} screens, with a median of {median} words");
         Assert.InRange(median, 1, MaxMedianWords);
     }
 
-    /// <summary>The words above the stage, as the page puts them together. An explanation counts with the longest of its openings.</summary>
+    /// <summary>The words above the stage, as the page puts them together. An explanation counts with its longest opening.</summary>
     private static IEnumerable<string> ScreensOf(LessonStep step)
     {
         var prediction = step.Prediction;
