@@ -103,7 +103,8 @@ export class ShotBackend extends Backend {
       if (number + 2 <= to) this.#load(number + 2).catch(() => {});
       if (number === from) first = shot;
       isSettingUp &&= first !== undefined && leadsTo(next, first);
-      if (isSettingUp || (leadsTo(shot, next) && leadsTo(next, shot))) continue;
+      const isAnotherMessage = Boolean(next.frame.akka?.actors) && next.note !== shot.note; // One moment of a cluster has many.
+      if (isSettingUp || (leadsTo(shot, next) && leadsTo(next, shot) && !isAnotherMessage)) continue;
       if (!await goesOn(startsAt - performance.now())) return;
       this.#draw(number, shot, half, flight => !isIn(flight, next) && (next.hasLostMessage ? "lost" : "arrives"));
       if (!await goesOn()) return;

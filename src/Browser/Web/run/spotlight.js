@@ -18,8 +18,11 @@ document.adoptedStyleSheets = [sheet, pointer];
 export const pointAt = selectors => pointer.replaceSync(
   selectors.map(selector => `${selector} { outline: 4px dashed var(--gold) !important; outline-offset: 4px; }`).join("\n"));
 
+/** @param {string} look These choose a picture, and highlight nothing in it. */
+const choosesPicture = look => ["figure", "actors"].includes(look.split(" ")[0]);
+
 /** @param {string[]} looks */
-export const spotlight = looks => sheet.replaceSync(looks.filter(look => figureIn([look]) === undefined).map(ruleOf).join("\n"));
+export const spotlight = looks => sheet.replaceSync(looks.filter(look => !choosesPicture(look)).map(ruleOf).join("\n"));
 
 /** @type {(looks: string[]) => string | undefined} The title of the figure that they ask for; empty for the first. */
 export const figureIn = looks => looks.find(look => look.split(" ")[0] === "figure")?.slice("figure ".length);
