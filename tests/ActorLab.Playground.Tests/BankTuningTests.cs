@@ -21,6 +21,15 @@ public sealed class BankTuningTests
         Assert.Equal(TimeSpan.FromMilliseconds(300), cluster.GetTimeSpan("gossip-interval"));
     }
 
+    [Fact]
+    public void A_node_can_have_a_role_and_a_lease()
+    {
+        var tuning = BankTuning.Parse("roles=core split-brain-resolver.active-strategy=lease-majority", Nodes);
+        var config = new BranchSettings(new NodeSettings(null, new BranchRules())).For("n1", Nodes, tuning);
+        Assert.Equal(["core"], config.GetStringList("akka.cluster.roles"));
+        Assert.Contains(nameof(SharedLease), config.GetString("bank.lease.lease-class"), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("downing-provider-class=My.Provider", "then none")]
     [InlineData("sharding.journal-plugin-id=mine", "setting")]
@@ -28,6 +37,7 @@ public sealed class BankTuningTests
     [InlineData("seed-nodes=n3", "n3")]
     [InlineData("gossip-interval=1s\nakka.loglevel=OFF", "a time")]
     [InlineData("gossip-interval", "a time")]
+    [InlineData("roles=a],b", "a role")]
     [InlineData("split-brain-resolver.active-strategy=static-quorum", "quorum-size")]
     public void Anything_but_a_listed_key_with_a_usable_value_is_refused(string text, string reason) =>
         Assert.Contains(reason, Assert.Throws<BadInput>(() => BankTuning.Parse(text, Nodes)).Message, StringComparison.Ordinal);

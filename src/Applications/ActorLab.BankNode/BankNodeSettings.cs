@@ -11,6 +11,7 @@ internal static class BankNodeSettings
     private const string OfProcess = """
         akka.remote.dot-netty.tcp { hostname = "127.0.0.1", port = 4053 }
         akka.cluster.seed-nodes = ["akka.tcp://bank@127.0.0.1:4053"]
+        bank.lease.lease-class = "ActorLab.BankNode.FileLease, ActorLab.BankNode"
 
         akka.persistence.snapshot-store.plugin = akka.persistence.no-snapshot-store
         akka.persistence.journal {

@@ -12,15 +12,20 @@ namespace ActorLab.BankCommands;
 internal static class BankTuning
 {
     private const string SeedNodes = "seed-nodes";
+    private const string Roles = "roles";
+    private const string Strategy = "split-brain-resolver.active-strategy";
+    private const string LeaseMajority = "lease-majority";
     private const string NoProvider = "none";
 
     private static readonly ValueForm Time = new("[1-9][0-9]{0,2}s|[1-9][0-9]{2,3}ms", "a time from 100ms to 999s");
     private static readonly ValueForm TimeOrOff = new($"{Time.Pattern}|off", $"{Time.Words}, or off");
     private static readonly ValueForm Count = new("[1-9][0-9]?", "a number from 1 to 99");
+    private static readonly ValueForm Role = new("[a-z]{1,20}", "a role of small letters, such as core");
 
     private static readonly Dictionary<string, ValueForm> Forms = new()
     {
         [SeedNodes] = new("n[1-9](,n[1-9]){0,8}", "nodes such as n1,n2"),
+        [Roles] = Role,
         ["seed-node-timeout"] = Time,
         ["min-nr-of-members"] = Count,
         ["allow-weakly-up-members"] = TimeOrOff,
@@ -32,7 +37,8 @@ internal static class BankTuning
         ["downing-provider-class"] = OneOf(NoProvider),
         ["auto-down-unreachable-after"] = TimeOrOff,
         ["down-removal-margin"] = TimeOrOff,
-        ["split-brain-resolver.active-strategy"] = OneOf("keep-majority", "keep-oldest", "static-quorum", "down-all"),
+        [Strategy] = OneOf("keep-majority", "keep-oldest", "static-quorum", "down-all", LeaseMajority),
+        ["split-brain-resolver.keep-majority.role"] = Role,
         ["split-brain-resolver.stable-after"] = Time,
         ["split-brain-resolver.keep-oldest.down-if-alone"] = OneOf("on", "off"),
         ["split-brain-resolver.static-quorum.quorum-size"] = Count,
@@ -58,6 +64,16 @@ internal static class BankTuning
             values[key] = value == NoProvider ? "\"\"" : value;
         }
 
+        if (values.TryGetValue(Roles, out var role))
+        {
+            values[Roles] = $"[{role}]";
+        }
+
+        if (values.GetValueOrDefault(Strategy) == LeaseMajority)
+        {
+            values["split-brain-resolver.lease-majority.lease-implementation"] = "bank.lease"; // Each host fills in that section.
+        }
+
         var seeds = values.Remove(SeedNodes, out var list) ? list.Split(',').Distinct().ToArray() : null;
         if (seeds?.Except(nodes).FirstOrDefault() is { } stranger)
         {
@@ -65,7 +81,7 @@ internal static class BankTuning
         }
 
         List<HoconSetting> settings = [.. values.Select(pair => new HoconSetting(null, $"akka.cluster.{pair.Key}", pair.Value, Line: 1))];
-        SettingValues.Require(settings, leaseless: "the bank");
+        SettingValues.Require(settings);
         return new ClusterTuning(settings, seeds);
     }
 
