@@ -15,8 +15,12 @@ internal sealed class ClusterCamera(Reel reel, ClusterRun run, Seq<string> first
     /// <summary>The step's latest command, answer or event.</summary>
     private string? _caption;
 
+    /// <summary>Null while the step shows the members.</summary>
+    private ActorFilm? _film;
+
     public void Introduce(LessonStep step)
     {
+        _film = ActorCast.Of(step) is { } cast ? new ActorFilm(run, cast) : null;
         _parts = _parts?.Union(step.LookBefore.Concat(step.LookAfter).SelectMany(look => look.Split(' '))).ToArray();
         Shoot(null);
     }
@@ -30,12 +34,23 @@ internal sealed class ClusterCamera(Reel reel, ClusterRun run, Seq<string> first
     /// <summary>Adds the present moment, at which it is the reader's turn.</summary>
     public void Pose() => Add(ShotWeight.Essential);
 
-    public void ForgetCaption() => _caption = null;
+    /// <summary>Clears the caption and the arrows, which tell of what has happened so far.</summary>
+    public void Forget()
+    {
+        _caption = null;
+        _film?.Forget();
+    }
 
     /// <summary>Adds the present moment, to be left out if the step has better ones.</summary>
     public void Offer()
     {
         var now = run.Now;
+        if (_film is not null)
+        {
+            ShootMessages(_film);
+            return;
+        }
+
         if (now.News.LastOrDefault(told => Shows(PartOf(told))) is { } news)
         {
             Shoot($"At {ClusterMoment.NameOf(news.At)}: {news.Text}");
@@ -61,11 +76,29 @@ internal sealed class ClusterCamera(Reel reel, ClusterRun run, Seq<string> first
 
     private bool Shows(string part) => _parts?.Contains(part) != false;
 
-    private void Add(ShotWeight weight)
+    /// <summary>Adds a picture for each message of the present moment, and then one of them all.</summary>
+    private void ShootMessages(ActorFilm film)
+    {
+        var pictures = film.OfMessages();
+        foreach (var actors in pictures)
+        {
+            _caption = actors.Caption;
+            Add(ShotWeight.Notable, actors);
+        }
+
+        if (pictures.Count > 0 || run.Now.News.Any())
+        {
+            Add(ShotWeight.Essential);
+        }
+    }
+
+    private void Add(ShotWeight weight) => Add(weight, _film?.AtRest());
+
+    private void Add(ShotWeight weight, ActorsFrame? actors)
     {
         var moment = run.Now;
-        var caption = _caption;
-        var akka = moment.Akka with { Parts = _parts, Events = [], Log = [] };
+        var caption = actors is null ? _caption : _caption ?? "";
+        var akka = moment.Akka with { Parts = _parts, Events = [], Log = [], Actors = actors };
         var isJudged = Shows("verdict");
         reel.Add(weight, () =>
         {

@@ -51,7 +51,15 @@ internal sealed class ClusterLessonHost : BrowserLessonHost
         return true;
     }
 
-    public override void Pose(LessonState state) => _camera.Pose();
+    public override void Pose(LessonState state)
+    {
+        if (state.Attempt is { Moves.IsEmpty: true })
+        {
+            _camera.Forget(); // The commands so far have only set the stage.
+        }
+
+        _camera.Pose();
+    }
 
     public override Action Bookmark(LessonStep step)
     {
@@ -61,7 +69,7 @@ internal sealed class ClusterLessonHost : BrowserLessonHost
         {
             back();
             _owed = owed;
-            _camera.ForgetCaption();
+            _camera.Forget();
         };
     }
 
@@ -72,6 +80,7 @@ internal sealed class ClusterLessonHost : BrowserLessonHost
         var isRequest = reply.IsWaiting;
         if (hasActed)
         {
+            _camera.Forget();
             _camera.Shoot($"Command: {line}");
         }
 
