@@ -1,4 +1,5 @@
 using ActorLab.Specs.Live;
+using Microsoft.Playwright;
 
 namespace ActorLab.Specs.Playground;
 
@@ -11,10 +12,17 @@ public sealed class AkkaLessonSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open("#lesson/akka-actors");
+        await page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.Reduce });
+        await page.ClickAsync(".lesson[data-phase=goal] [data-line='bank ticket --node n3']", new() { Timeout = 300_000 });
+        await page.Shows(".lesson[data-phase=seen] .screen", "Goal reached");
+        await page.Shows(".tour program-stage", "TakeTickets 1");
+        Assert.DoesNotContain("ticketsProxy", await page.InnerTextAsync(".tour program-stage"), StringComparison.Ordinal);
+
         await page.TourUntil();
-        await page.Shows(".tour [data-node=n1] [data-part=display]", "shows 5");
+        await page.Shows(".tour program-stage [data-node=n1]", "last 5");
         Assert.False(await page.IsVisibleAsync(".tour [data-node=n1] .members"));
 
+        await page.ClickAsync(".lesson .more > button");
         await page.Press("Explore from here");
         await page.Shows("akka-player [data-node=n1] [data-part=display]", "shows 5");
         await page.Press("Fields");
