@@ -22,7 +22,6 @@ public sealed class AkkaLessonSpecs
         await page.Shows(".tour program-stage [data-node=n1]", "last 5");
         Assert.False(await page.IsVisibleAsync(".tour [data-node=n1] .members"));
 
-        await page.ClickAsync(".lesson .more > button");
         await page.Press("Explore from here");
         await page.Shows("akka-player [data-node=n1] [data-part=display]", "shows 5");
         await page.Press("Fields");

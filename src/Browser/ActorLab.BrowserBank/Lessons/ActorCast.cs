@@ -22,7 +22,7 @@ internal sealed class ActorCast(string[] names)
     public static string AddressOf(ShownActor actor) => $"{actor.Node}/{actor.Id}";
 
     /// <summary>Whether this step of the record gets a picture of its own.</summary>
-    public bool Stars(MessageStep step) => HopWords.IsHalt(step)
+    public bool Stars(MessageStep step) => HopWords.IsHalt(step) && !IsPoll(step)
         && (Has(step.Actor.Name, step.Actor.Kind, step.Actor.Parent?.Kind) || (HopWords.IsTrouble(step) && step.Hop is not null));
 
     public ActorsFrame Narrow(ActorsFrame frame)
@@ -53,6 +53,10 @@ internal sealed class ActorCast(string[] names)
         ShownActor Placed(ShownActor actor) =>
             actor with { Parent = Array.Exists(kept, other => other.Id == actor.Parent) ? actor.Parent : 0, IsAside = false };
     }
+
+    /// <summary>The page itself asks each node's replicator for the count of visits, at every moment.</summary>
+    private static bool IsPoll(MessageStep step) =>
+        step.Actor.Kind == PlaceKind.Code && step.Hop is { From.Kind: PlaceKind.Library } or { To.Kind: PlaceKind.Library };
 
     private bool Has(string name, PlaceKind kind, PlaceKind? ofParent) => names is []
         || names.Contains(name)
