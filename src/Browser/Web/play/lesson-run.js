@@ -6,7 +6,8 @@ import { index } from "./site.js";
 /**
  * @typedef {import("../run/lesson-view.js").Lesson} Lesson
  * @typedef {import("../run/shots.js").Shot} Shot
- * @typedef {{source: {owner?: string}, packs: string[], first: Lesson, shot?: Shot}} LessonFile With its first state and picture.
+ * @typedef {{owner?: string, files?: Record<string, string>}} LessonSource With the programs that it runs, if any.
+ * @typedef {{source: LessonSource, packs: string[], first: Lesson, shot?: Shot}} LessonFile With its first state and picture.
  */
 
 export class LessonRun {

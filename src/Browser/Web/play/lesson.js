@@ -6,6 +6,7 @@ import { LessonStage } from "../run/lesson-stage.js";
 import { moreMenu } from "../run/more.js";
 import { pointAt, spotlight } from "../run/spotlight.js";
 import { Stopped } from "./engine.js";
+import { LessonCode } from "./lesson-code.js";
 import { LessonEvidence } from "./lesson-evidence.js";
 import { LessonRun } from "./lesson-run.js";
 import { explanationOf, screenOf, writerFor } from "./lesson-screen.js";
@@ -36,6 +37,7 @@ class Tour {
   #hasHinted = false;
   /** Counts the reader's actions. One that has been overtaken draws nothing more. */
   #actions = 0;
+  #code;
   #more;
   #run;
   #stage;
@@ -49,6 +51,8 @@ class Tour {
     this.#stage.backend.move = line => this.#move(line);
     const { view, again, source } = this.#stage;
     view.centre.append(this.#evidence.element);
+    this.#code = new LessonCode(this.#stage.backend, file.source.files, (line, code) => this.#move(line, code));
+    view.extras.append(this.#code.element);
     this.#more = moreMenu(again, view.state.opener, this.#evidence.opener, this.#explorer,
       button("Start over", () => this.#act(() => this.#startAt(1))), source);
     put(this.element, this.#words, this.#status, view, this.#foot);
@@ -75,6 +79,7 @@ class Tour {
   close() {
     this.#stage.backend.pause();
     this.#run.stop();
+    this.#code.close();
   }
 
   highlight(lesson = this.#lesson) {
@@ -151,13 +156,13 @@ class Tour {
     await this.#stage.show(this.#lesson, { delay, from: from && Math.min(from, this.#lesson.shots?.to ?? 0) });
   }
 
-  /** @param {string} line */
-  async #move(line) {
+  /** @type {import("./lesson-editor.js").Move} */
+  async #move(line, code) {
     const before = this.#lesson;
     if (this.element.dataset.phase !== "goal") return;
     const hasMoved = await this.#act(async () => {
       this.#draw(before, "waiting");
-      await this.#run.ask({ command: "move", line });
+      await this.#run.ask({ command: "move", line, code });
       this.#draw(before, "playing");
       if (this.#lesson.phase !== "goal") this.#stage.backend.palettes = [];
       await this.#stage.show(this.#lesson, { from: before.shots?.to, isBrisk: true });
@@ -187,6 +192,7 @@ class Tour {
     const goal = await this.#ponder();
     if (!goal || goal.deadEnd) return;
     if (!goal.next) return this.#tell("No way from here is known. Undo a move, or try on.", "hinted");
+    this.#code.suggest(goal.next);
     this.#stage.goal.point(goal.next);
     this.#tell(goal.next === WAIT ? "Let some time pass." : "Click what is marked.", "hinted marked");
   }
@@ -259,6 +265,7 @@ class Tour {
     this.#explorer.disabled = !shots || !this.#stage.backend.frame?.play;
     this.#stage.goal.show(activity && !goal ? undefined : lesson);
     this.#evidence.show(lesson);
+    this.#code.show(lesson);
     this.highlight(lesson);
     if (hadFocus && !this.element.contains(document.activeElement)) this.#foot.querySelector("button")?.focus({ preventScroll: true });
     if (hadFocus && phase === "seen") this.#forward?.focus({ preventScroll: true });
