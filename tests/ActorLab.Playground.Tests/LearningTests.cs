@@ -14,8 +14,9 @@ public sealed class LearningTests
 
     private readonly Page _page = new();
 
-    /// <summary>Akka's engine runs only in a browser, so <c>AkkaLessonSpecs</c> has its lessons.</summary>
-    public static TheoryData<string> Names => [.. Course.All.Where(plan => !ClusterLessonHost.Takes(plan)).Select(plan => plan.Name)];
+    /// <summary>Akka's engine runs only in a browser, so the specs have its lessons.</summary>
+    public static TheoryData<string> Names =>
+        [.. Course.All.Where(plan => !ClusterLessonHost.Takes(plan) && !Course.NeedsPlayground(plan)).Select(plan => plan.Name)];
 
     [Theory]
     [MemberData(nameof(Names))]

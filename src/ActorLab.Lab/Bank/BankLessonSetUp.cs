@@ -29,6 +29,7 @@ internal sealed class BankLessonSetUp(BankProcesses bank, AppRequest request, bo
 
     public void RequireKnown(LessonPlan plan, PaletteSet palettes)
     {
+        AlgorithmIndex.Course.RequireFitForLab(plan);
         if (AlgorithmIndex.Course.RunsBuiltInApp(plan))
         {
             TuningOf(plan);
@@ -45,7 +46,7 @@ internal sealed class BankLessonSetUp(BankProcesses bank, AppRequest request, bo
             : hasOwnSettings ? "brings its own settings, and this lab was started with others"
             : !bank.CanEraseJournal ? "begins with an empty journal, and this lab cannot erase its own"
             : null;
-        return LessonSetUp.Refusal(plan, why);
+        return AlgorithmIndex.Course.WhyNotInLab(plan) ?? LessonSetUp.Refusal(plan, why);
     }
 
     public LessonStep StepFor(LessonPlan plan)

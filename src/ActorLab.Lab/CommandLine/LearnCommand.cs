@@ -61,6 +61,7 @@ internal static class LearnCommand
 
     private static async Task<int> Learn(LessonPlan plan, bool plays)
     {
+        AlgorithmIndex.Course.RequireFitForLab(plan);
         using var signals = new StopSignals();
         var fitting = AlgorithmIndex.Course.RunsBuiltInApp(plan)
             ? await BankLessonSetUp.OptionsFor(plan, signals.Token).ConfigureAwait(false)

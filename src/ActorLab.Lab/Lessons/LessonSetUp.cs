@@ -23,6 +23,7 @@ internal sealed class LessonSetUp(
     /// <summary>This lab lacks the bank's commands, and <see cref="WhyNot"/> has the better sentence for that.</summary>
     public void RequireKnown(LessonPlan plan, PaletteSet palettes)
     {
+        AlgorithmIndex.Course.RequireFitForLab(plan);
         if (!AlgorithmIndex.Course.RunsBuiltInApp(plan))
         {
             LessonNames.RequireKnown(plan, palettes);
@@ -39,7 +40,7 @@ internal sealed class LessonSetUp(
             : IsSharded(plan) && !hasResolver ? "needs cluster sharding, and this lab started without it"
             : !IsSharded(plan) && hasResolver ? "does not expect this lab's split-brain resolver, which ends nodes that are cut off"
             : null;
-        return Refusal(plan, why);
+        return AlgorithmIndex.Course.WhyNotInLab(plan) ?? Refusal(plan, why);
     }
 
     public LessonStep? StepFor(LessonPlan plan)

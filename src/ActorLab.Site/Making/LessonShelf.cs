@@ -14,8 +14,12 @@ internal static class LessonShelf
     /// <returns>The list for the gallery, in the course's order.</returns>
     public static JsonArray Add(Inputs inputs, StaticSite site, Course course, JsonNode holders) => course.All.ToJson(plan =>
     {
-        site.Add($"lessons/{plan.Name}.json", () =>
-            (ClusterLessonHost.Takes(plan) ? AkkaFileOf(course, plan) : FileOf(inputs, SourceOf(course, plan), holders)).ToJsonString());
+        site.Add($"lessons/{plan.Name}.json", () => (plan switch
+        {
+            _ when course.NeedsPlayground(plan) => ProgramFileOf(inputs, course, plan),
+            _ when ClusterLessonHost.Takes(plan) => AkkaFileOf(course, plan),
+            _ => FileOf(inputs, SourceOf(course, plan), holders),
+        }).ToJsonString());
         return new JsonObject
         {
             ["name"] = plan.Name,
@@ -54,6 +58,17 @@ internal static class LessonShelf
         ["packs"] = new JsonArray("akka"),
         ["first"] = LessonJson.Of(LessonState.Begin(plan, null) with { Shots = new ShotRange(0, 0) }, course.After(plan)?.Name),
     };
+
+    /// <summary>A spec records the first picture of the lesson that beginners start with, and checks that it is current.</summary>
+    private static JsonObject ProgramFileOf(Inputs inputs, Course course, LessonPlan plan)
+    {
+        var file = AkkaFileOf(course, plan);
+        var opening = inputs.InRepository($"src/ActorLab.Site/Making/{plan.Name}-opening.json");
+        LessonPrograms.AddTo(file["source"]!.AsObject(), inputs, plan);
+        file["packs"] = new JsonArray("whole", "exhibits", "akka-modules", "akka-host");
+        file["shot"] = File.Exists(opening) ? JsonNode.Parse(File.ReadAllText(opening)) : null;
+        return file;
+    }
 
     private static JsonObject SourceOf(Course course, LessonPlan plan)
     {

@@ -149,7 +149,8 @@ internal sealed partial class Readings
 
     private string TextOf(string page) => File.ReadAllText(Path.Combine(_root, page));
 
-    [GeneratedRegex(@"^\|[^\[|\n]*\[(?<topic>[^\]]+)\]\((?<link>[^)]+)\)(.*?`lab learn (?<lesson>[\w-]+)`)+", RegexOptions.Multiline)]
+    [GeneratedRegex(
+        @"^\|[^\[|\n]*\[(?<topic>[^\]]+)\]\((?<link>[^)]+)\)(.*?`(lab learn |#lesson/)(?<lesson>[\w-]+)`)+", RegexOptions.Multiline)]
     private static partial Regex CourseRow();
 
     [GeneratedRegex(@"^#(akka|compare|puzzles|(akka|compare|puzzles?|lesson|steer|figure|exercise|read|code)/[a-z0-9][a-z0-9:/.-]*)\z")]

@@ -19,19 +19,20 @@ internal sealed record SearchReport(RecordLine[] Lines);
 /// <param name="report">Tells the page how far a long answer is.</param>
 /// <param name="loadActors">Loads an assembly of actors that has no <c>Main</c>. Given null, it returns the built-in application.</param>
 /// <param name="loadProgram">Loads a compiled program; null in the small engine, which runs none.</param>
-/// <param name="hostOf">Makes the host of a lesson.</param>
+/// <param name="hostOf">Makes the host of a lesson, given also its file on the site.</param>
 internal sealed class ClusterEngine(
     Action<string> report,
     Func<byte[]?, IPageApplication> loadActors,
     Func<Compiled, IPageApplication>? loadProgram,
-    Func<Lab.LessonPlan, BrowserLessonHost> hostOf)
+    Func<Lab.LessonPlan, JsonNode, BrowserLessonHost> hostOf)
 {
     private const int MaxMomentsAtOnce = 20;
 
     private ClusterRun? _run;
+    private BrowserLessonHost? _host;
     private IPageApplication _application = loadActors(null);
 
-    private LessonDesk Lessons => field ??= new((plan, _) => hostOf(plan));
+    private LessonDesk Lessons => field ??= new((plan, source) => _host = hostOf(plan, source));
 
     private ClusterRun Run => _run ?? throw new BadInput("No run is open.");
 
@@ -46,7 +47,7 @@ internal sealed class ClusterEngine(
         "command" => Obey(request),
         "spec" => _application.ToSpec(Run, request),
         "reply" => Run.Now.ReplyTo(request.Text("id")),
-        "lesson" => Lessons.Answer(request),
+        "lesson" => Learn(request),
         var move => Move(move, request),
     };
 
@@ -59,6 +60,16 @@ internal sealed class ClusterEngine(
             ? loadProgram!(code)
             : loadActors(code?.Assemblies[0]);
         return null;
+    }
+
+    private object Learn(JsonNode request)
+    {
+        if (request["code"] is JsonObject code && _host is IRunsReadersCode host)
+        {
+            host.Offer(code.Text("text"), code.Text("assembly"));
+        }
+
+        return Lessons.Answer(request);
     }
 
     private SettingsReport Examine(string? hocon)

@@ -19,7 +19,7 @@ internal static partial class Browser
         _ = new EventLoop(0);
         LoopHooks.Install(ProgramHooks.Owners);
         Agent.GenericHostObserver.Install();
-        return BrowserBank.BankEngine.Create(Report, code => new ProgramApplication(code));
+        return BrowserBank.BankEngine.Create(Report, code => new ProgramApplication(code), source => new ProgramLessonHost(source, Report));
     }
 
     [JSImport("report", "worker")]

@@ -68,5 +68,6 @@ export function drawProgramActor(element, actor, isOpen) {
   const { kind, hasStopped, isAside, event } = actor;
   element.className = ["actor", `of-${kind}`, SHAPES[kind], paintOf(actor), hasStopped ? "down" : "running", isAside && "aside",
     isOpen && "open", event && `has-${event.text.split(/\s/)[0]}`].filter(Boolean).join(" ");
+  element.dataset.part = actor.name;
   update(element, { ...actor, isAside: false }, () => [bodyOf(actor), labelOf(actor)]);
 }

@@ -34,6 +34,8 @@ export class ProgramStage extends HTMLElement {
   canHeal = false;
   /** Whether a node offers to be looked at alone. */
   canZoom = true;
+  /** Whether messages name no nodes, and travel all the way to their receivers. */
+  isPlain = false;
   #cast = make("div", { class: "cast" });
   #scene = make("div", { class: "scene" });
   #messages = new Messages();
@@ -43,6 +45,8 @@ export class ProgramStage extends HTMLElement {
   #heads = new Map();
   /** @type {Map<number, number>} By hop, when it sets off on the stage. */
   #departures = new Map();
+  /** @type {Set<number>} The hops that were last shown as held. */
+  #held = new Set();
   #floor = new Floor(0, 0, []);
   /** @type {Scene | undefined} */
   #shown;
@@ -178,12 +182,17 @@ export class ProgramStage extends HTMLElement {
   #flightsOf(hops) {
     const firstOrder = Math.min(...hops.filter(({ id }) => !this.#departures.has(id)).map(hop => hop.order));
     const now = calm.matches ? -Infinity : performance.now();
+    for (const { id, standing } of hops) {
+      if (this.isPlain && standing === "current" && this.#held.has(id)) this.#departures.set(id, now - LOOKS.held.rest * HOP_MS);
+    }
+    this.#held = new Set(hops.filter(hop => hop.standing === "held").map(hop => hop.id));
     this.#departures = new Map(hops.map(({ id, order }) => [id, this.#departures.get(id) ?? now + (order - firstOrder) * BETWEEN_HOPS_MS]));
     // Those that the reader can act on come first, so they get room for their labels.
     return [...hops].sort((one, other) => Number(one.standing === "delivered") - Number(other.standing === "delivered")).map(hop => {
       const left = Math.max(-HOP_MS, this.#departures.get(hop.id) ?? 0);
-      const message = { key: { from: hop.from }, to: hop.to, name: hop.standing, label: labelOf(hop), isLie: false };
+      const message = { key: { from: hop.from }, to: hop.to, name: hop.standing, label: this.isPlain ? hop.label : labelOf(hop), isLie: false };
       const played = { ...LOOKS[hop.standing], title: hop.standing === "held" ? `held: ${hop.text}` : hop.text, insists: hop.standing !== "delivered" };
+      if (this.isPlain && hop.standing === "current") played.rest = 1;
       return { id: hop.id, left, due: left + HOP_MS, message, played };
     });
   }

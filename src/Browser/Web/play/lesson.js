@@ -8,6 +8,7 @@ import { pointAt, spotlight } from "../run/spotlight.js";
 import { Stopped } from "./engine.js";
 import { LessonCode } from "./lesson-code.js";
 import { LessonEvidence } from "./lesson-evidence.js";
+import { isOfLessonProgram, LessonProgram } from "./lesson-program.js";
 import { LessonRun } from "./lesson-run.js";
 import { explanationOf, screenOf, writerFor } from "./lesson-screen.js";
 import { dotsOf, levelOf, openLevels } from "./levels.js";
@@ -39,6 +40,7 @@ class Tour {
   #actions = 0;
   #code;
   #more;
+  #program;
   #run;
   #stage;
 
@@ -53,6 +55,8 @@ class Tour {
     view.centre.append(this.#evidence.element);
     this.#code = new LessonCode(this.#stage.backend, file.source.files, (line, code) => this.#move(line, code));
     view.extras.append(this.#code.element);
+    this.#program = new LessonProgram(this.#stage.backend);
+    view.centre.prepend(this.#program.element);
     this.#more = moreMenu(again, view.state.opener, this.#evidence.opener, this.#explorer,
       button("Start over", () => this.#act(() => this.#startAt(1))), source);
     put(this.element, this.#words, this.#status, view, this.#foot);
@@ -262,10 +266,11 @@ class Tour {
     this.#tell(activity === "waiting" && this.#run.isStarting && "Starting .NET in your browser…");
     put(this.#foot, this.#footOf(lesson, activity));
     Object.assign(this.element.dataset, { phase: activity ?? phase, step: lesson.number });
-    this.#explorer.disabled = !shots || !this.#stage.backend.frame?.play;
+    this.#explorer.disabled = !shots || !this.#stage.backend.frame?.play || isOfLessonProgram(this.#stage.backend.frame);
     this.#stage.goal.show(activity && !goal ? undefined : lesson);
     this.#evidence.show(lesson);
     this.#code.show(lesson);
+    this.#program.show(lesson);
     this.highlight(lesson);
     if (hadFocus && !this.element.contains(document.activeElement)) this.#foot.querySelector("button")?.focus({ preventScroll: true });
     if (hadFocus && phase === "seen") this.#forward?.focus({ preventScroll: true });

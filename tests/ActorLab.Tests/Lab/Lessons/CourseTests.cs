@@ -37,6 +37,15 @@ public sealed partial class CourseTests
     public void The_name_of_an_algorithm_means_its_first_lesson(string name, string lesson) =>
         Assert.Equal(lesson, AlgorithmIndex.Course.Find(name).Name);
 
-    [GeneratedRegex(@"(?m)^\| \[.*\| `lab learn ([a-z-]+)` \|")]
+    [Fact]
+    public void A_lesson_on_programs_is_refused_in_a_lab_with_its_address_in_the_playground()
+    {
+        var course = AlgorithmIndex.Course;
+        Assert.All(ProgramCourse.Lessons, lesson =>
+            Assert.Contains($"#lesson/{lesson.Name} ", course.WhyNotInLab(course.Find(lesson.Name)), StringComparison.Ordinal));
+        Assert.Null(course.WhyNotInLab(course.Find("akka-actors")));
+    }
+
+    [GeneratedRegex(@"(?m)^\| \[.*\| `(?:lab learn |#lesson/)([a-z-]+)` \|")]
     private static partial Regex Row();
 }

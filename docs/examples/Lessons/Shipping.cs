@@ -1,0 +1,68 @@
+// A shop stores each payment, and keeps in memory what it has yet to ship. Type "buy" or "crash".
+#:package Akka.Remote
+#:package Akka.Persistence
+#:property PublishAot=false
+using Akka.Actor;
+using Akka.Persistence;
+
+using var near = StartNode(4001);
+using var far = StartNode(4002);
+far.ActorOf<Warehouse>("warehouse");
+var warehouse = await Find(near, "warehouse");
+var shop = near.ActorOf(Props.Create(() => new Shop(warehouse)), "shop");
+while (Console.ReadLine() is { } line)
+{
+    shop.Tell(line == "crash" ? new Crash() : new Buy());
+}
+
+static ActorSystem StartNode(int port) => ActorSystem.Create("demo", $$"""
+    akka.actor.provider = remote
+    akka.remote.dot-netty.tcp { hostname = localhost, port = {{port}} }
+    """);
+
+static Task<IActorRef> Find(ActorSystem from, string name) =>
+    from.ActorSelection($"akka.tcp://demo@localhost:4002/user/{name}").ResolveOne(TimeSpan.FromSeconds(5));
+
+record Buy;
+record Crash;
+record Retry;
+record Paid(int Order);
+record Ship(int Order);
+record Shipped(int Order);
+
+class Shop : ReceivePersistentActor, IWithTimers
+{
+    private readonly List<int> _toShip = [];
+    private int _paid;
+
+    public Shop(IActorRef warehouse)
+    {
+        Recover<Paid>(_ => _paid++);
+        Command<Buy>(_ => Persist(new Paid(_paid + 1), paid =>
+        {
+            _paid++;
+            _toShip.Add(paid.Order); // Only in memory.
+            warehouse.Tell(new Ship(paid.Order));
+        }));
+        Command<Shipped>(shipped => _toShip.RemoveAll(order => order == shipped.Order));
+        Command<Retry>(_ => _toShip.ForEach(order => warehouse.Tell(new Ship(order))));
+        Command<Crash>(_ => throw new InvalidOperationException("A crash."));
+    }
+
+    public override string PersistenceId => "shop";
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    protected override void PreStart() => Timers.StartPeriodicTimer("retry", new Retry(), TimeSpan.FromSeconds(5));
+}
+
+class Warehouse : ReceiveActor
+{
+    private readonly HashSet<int> _shipped = [];
+
+    public Warehouse() => Receive<Ship>(ship =>
+    {
+        _shipped.Add(ship.Order); // The order's number is its idempotency key.
+        Sender.Tell(new Shipped(ship.Order));
+    });
+}

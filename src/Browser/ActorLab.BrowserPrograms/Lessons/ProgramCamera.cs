@@ -1,0 +1,106 @@
+using System.Text.Json.Nodes;
+using ActorLab.Agent;
+using ActorLab.Applications;
+using ActorLab.Core;
+using ActorLab.Lab;
+
+namespace ActorLab.BrowserPrograms;
+
+/// <summary>Puts a program's actors on a lesson's reel: one picture for each message that they handle.</summary>
+/// <param name="reel">Gets the pictures.</param>
+/// <param name="originals">The lesson's files. A picture carries the text of one that was edited.</param>
+internal sealed class ProgramCamera(Reel reel, Dictionary<string, string> originals)
+{
+    private const string Source = "An Akka.NET program, running in this page";
+
+    /// <summary>Of one command. A burst of messages would otherwise keep the reader waiting.</summary>
+    private const int MaxPictures = 5;
+
+    private (ClusterMoment Moment, Shot Shot)? _last;
+    private int _count;
+
+    public void ShootStill(ProgramPosition position) => Add(position, position.Moment.Messages.After!, turn: null);
+
+    /// <summary>Keeps the last picture's caption, if that is of the same moment.</summary>
+    public void ShootAgain(ProgramPosition position)
+    {
+        if (_last is var (moment, shot) && moment == position.Moment)
+        {
+            reel.Add(ShotWeight.Essential, () => shot);
+        }
+        else
+        {
+            ShootStill(position);
+        }
+    }
+
+    /// <returns>A sentence for each turn between the two moments, also for those without a picture.</returns>
+    public List<string> Film(ClusterMoment from, ProgramPosition to)
+    {
+        MessageStep[] steps =
+        [
+            .. to.Moment.Path().Skip(from.Number + 1).SelectMany(moment => moment.Messages.Steps)
+                .Where(step => step.Hop?.Is(HopTraits.Own) != false),
+        ];
+        var turns = ProgramWords.TurnsOf(from.Messages.After!, steps);
+        var count = Math.Min(turns.Count, MaxPictures);
+        for (var place = 0; place < count - 1; place++)
+        {
+            var turn = turns[place * turns.Count / count];
+            Add(to, turn.After, turn);
+        }
+
+        Add(to, to.Moment.Messages.After!, turns.LastOrDefault(), to.Moment.Ending ?? (count == 0 ? "Nothing happens." : null));
+        return turns.ConvertAll(turn => turn.Sentence);
+    }
+
+    /// <summary>The code outside the actors only passes on the reader's clicks, so it is not drawn.</summary>
+    private static ActorsFrame ActorsOf(ActorsState state, long time, MessageStep? step)
+    {
+        var scene = new ActorsScene(state, [], time) { TakesMoves = true }.ToFrame(new ActorsLook());
+        ShownActor[] actors =
+        [
+            .. scene.Actors.Where(actor => actor.Kind is PlaceKind.Own or PlaceKind.Router or PlaceKind.Library || actor.Name == "journal")
+                .Select(actor => actor.Event?.Text == "started" ? actor with { Event = null } : actor),
+        ];
+        ShownHop[] hops = [.. scene.Hops.Select(held => held with { Order = 1 })];
+        var receiver = step?.What == HopEvent.Lost ? step.Hop!.To : step?.Actor;
+        if (step?.Hop is { } hop && hop.From.Id != receiver!.Id && IsShown(hop.From) && IsShown(receiver))
+        {
+            var standing = step.What == HopEvent.Lost ? HopStanding.Lost : HopStanding.Current;
+            hops = [new(hop.Id, AddressOf(hop.From), AddressOf(receiver), hop.Message.Label, hop.Message.Text, standing, 0, []), .. hops];
+        }
+
+        return new ActorsFrame(actors, hops, []);
+
+        bool IsShown(ActorPlace place) => Array.Exists(actors, actor => actor.Id == place.Id);
+
+        static string AddressOf(ActorPlace place) => $"{place.Node}/{place.Id}";
+    }
+
+    private void Add(ProgramPosition position, ActorsState state, ProgramTurn? turn, string? caption = null)
+    {
+        var moment = position.Moment;
+        var setup = new JsonObject { ["name"] = ClusterSetup.Name, ["lesson"] = ProgramCourse.Name };
+        if (position.Text != originals[position.File])
+        {
+            setup["edited"] = new JsonObject { ["file"] = position.File, ["text"] = position.Text };
+        }
+
+        // The page skips a picture whose saved run is that of the one before, so each gets a move of its own.
+        var play = new PlayFrame(0, 0, moment.Name, 0, [moment.Name], new SavedFrame(setup, [[$"{++_count}"]], 0, null))
+        {
+            Lines = turn?.Step.After is { File: { } file, Line: var line } ? [new SourceLine(file, line)] : [],
+        };
+        var frame = new Frame(moment.Time, Array.ConvertAll(moment.Akka.Nodes, node => new NodeFrame(node.Name, node.Life)), [], [])
+        {
+            IsApplication = true,
+            Scenarios = [new ScenarioFrame(ClusterSetup.Name, new Dictionary<string, int>(), "", "", HasLeaders: false, [], [])],
+            Akka = moment.Akka with { Actors = ActorsOf(state, moment.Time, turn?.Step), OwnLog = null, Program = null },
+            Play = play,
+        };
+        var shot = new Shot(Source, frame, caption ?? turn?.Sentence ?? "");
+        _last = (moment, shot);
+        reel.Add(ShotWeight.Essential, () => shot);
+    }
+}
