@@ -43,6 +43,7 @@ internal sealed class ProgramCamera(Reel reel, Dictionary<string, string> origin
                 .Where(step => step.Hop?.Is(HopTraits.Own) != false),
         ];
         var turns = ProgramWords.TurnsOf(from.Messages.After!, steps);
+        var end = to.Moment.Messages.After!;
         var count = Math.Min(turns.Count, MaxPictures);
         for (var place = 0; place < count - 1; place++)
         {
@@ -50,30 +51,41 @@ internal sealed class ProgramCamera(Reel reel, Dictionary<string, string> origin
             Add(to, turn.After, turn);
         }
 
-        Add(to, to.Moment.Messages.After!, turns.LastOrDefault(), to.Moment.Ending ?? (count == 0 ? "Nothing happens." : null));
+        Add(to, end, turns.LastOrDefault(), to.Moment.Ending ?? (count == 0 ? ProgramWords.WithoutTurn(steps, end) : null));
         return turns.ConvertAll(turn => turn.Sentence);
     }
 
     /// <summary>The code outside the actors only passes on the reader's clicks, so it is not drawn.</summary>
-    private static ActorsFrame ActorsOf(ActorsState state, long time, MessageStep? step)
+    private static ActorsFrame ActorsOf(ClusterMoment moment, ActorsState state, ProgramTurn? turn)
     {
-        var scene = new ActorsScene(state, [], time) { TakesMoves = true }.ToFrame(new ActorsLook());
+        var scene = new ActorsScene(state, [], moment.Time) { TakesMoves = true }.ToFrame(new ActorsLook());
         ShownActor[] actors =
         [
             .. scene.Actors.Where(actor => actor.Kind is PlaceKind.Own or PlaceKind.Router or PlaceKind.Library || actor.Name == "journal")
                 .Select(actor => actor.Event?.Text == "started" ? actor with { Event = null } : actor),
         ];
-        ShownHop[] hops = [.. scene.Hops.Select(held => held with { Order = 1 })];
-        var receiver = step?.What == HopEvent.Lost ? step.Hop!.To : step?.Actor;
-        if (step?.Hop is { } hop && hop.From.Id != receiver!.Id && IsShown(hop.From) && IsShown(receiver))
+        List<ShownHop> hops = [.. scene.Hops.Select(held => held with { Order = 1 })];
+        if (turn?.Step is { Hop: { } message } step)
         {
-            var standing = step.What == HopEvent.Lost ? HopStanding.Lost : HopStanding.Current;
-            hops = [new(hop.Id, AddressOf(hop.From), AddressOf(receiver), hop.Message.Label, hop.Message.Text, standing, 0, []), .. hops];
+            var isLost = step.What == HopEvent.Lost;
+            Draw(message, isLost ? message.To : step.Actor, isLost ? HopStanding.Lost : HopStanding.Current);
         }
 
-        return new ActorsFrame(actors, hops, []);
+        // A message for a busy actor gets no picture of its own, so it travels in that of its sender.
+        foreach (var queued in turn?.Sends.Where(sent => ProgramWords.IsInMailbox(sent, moment.Messages.After!)) ?? [])
+        {
+            Draw(queued, queued.To, HopStanding.Current);
+        }
 
-        bool IsShown(ActorPlace place) => Array.Exists(actors, actor => actor.Id == place.Id);
+        return new ActorsFrame(actors, [.. hops.OrderBy(hop => hop.Id)], []);
+
+        void Draw(Hop hop, ActorPlace receiver, HopStanding standing)
+        {
+            if (hop.From.Id != receiver.Id && actors.Count(actor => actor.Id == hop.From.Id || actor.Id == receiver.Id) == 2)
+            {
+                hops.Add(new(hop.Id, AddressOf(hop.From), AddressOf(receiver), hop.Message.Label, hop.Message.Text, standing, 0, []));
+            }
+        }
 
         static string AddressOf(ActorPlace place) => $"{place.Node}/{place.Id}";
     }
@@ -96,7 +108,7 @@ internal sealed class ProgramCamera(Reel reel, Dictionary<string, string> origin
         {
             IsApplication = true,
             Scenarios = [new ScenarioFrame(ClusterSetup.Name, new Dictionary<string, int>(), "", "", HasLeaders: false, [], [])],
-            Akka = moment.Akka with { Actors = ActorsOf(state, moment.Time, turn?.Step), OwnLog = null, Program = null },
+            Akka = moment.Akka with { Actors = ActorsOf(moment, state, turn), OwnLog = null, Program = null },
             Play = play,
         };
         var shot = new Shot(Source, frame, caption ?? turn?.Sentence ?? "");

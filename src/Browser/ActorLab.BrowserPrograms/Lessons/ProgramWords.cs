@@ -4,7 +4,7 @@ using ActorLab.Applications;
 namespace ActorLab.BrowserPrograms;
 
 /// <summary>A step of the record that a lesson shows, with its caption and the actors after it.</summary>
-internal sealed record ProgramTurn(MessageStep Step, string Sentence, ActorsState After);
+internal sealed record ProgramTurn(MessageStep Step, string Sentence, List<Hop> Sends, ActorsState After);
 
 /// <summary>Tells what a lesson's program does. The sentences name no nodes, because the stage of such a lesson does not either.</summary>
 internal static class ProgramWords
@@ -22,12 +22,23 @@ internal static class ProgramWords
             var sends = sent[step.Hop?.Id ?? -1].Where(hop => hop.From.Id == step.Actor.Id && hop.At == step.At).ToList();
             if (sends.Count > 0 || !IsIdle(step, before, state))
             {
-                turns.Add(new ProgramTurn(step, SentenceOf(step, sends), state));
+                turns.Add(new ProgramTurn(step, SentenceOf(step, sends), sends, state));
             }
         }
 
         return turns;
     }
+
+    /// <summary>The caption of a command after which no actor has had a turn.</summary>
+    public static string WithoutTurn(MessageStep[] steps, ActorsState after) => steps.Select(step => step.Hop).LastOrDefault() switch
+    {
+        { } hop when IsInMailbox(hop, after) => $"{HopWords.LabelOf(hop)} waits in the mailbox of {hop.To.Name}.",
+        { } hop when after.Remote.Exists(remote => remote.Hop.Id == hop.Id) => $"{hop.From.Name} sends {HopWords.LabelOf(hop)}.",
+        _ => "Nothing changes.",
+    };
+
+    public static bool IsInMailbox(Hop hop, ActorsState state) =>
+        state.Actors.GetValueOrDefault(hop.To.Id)?.Mailbox.Exists(waiting => waiting.Id == hop.Id) == true;
 
     /// <summary>The messages of one class in a mailbox are numbered, so that a pattern can ask for at least so many.</summary>
     public static List<string> StateOf(ActorsState state)
@@ -57,11 +68,11 @@ internal static class ProgramWords
         _ => false,
     };
 
-    /// <summary>Whether a timer or one of Akka's actors has told the actor something that changed none of its fields.</summary>
+    /// <summary>Whether it replays an event, or handles a message of a timer or of Akka's that changes none of its fields.</summary>
     private static bool IsIdle(MessageStep step, ActorsState before, ActorsState after) =>
         step is { What: HopEvent.Handled, Actor: { Kind: PlaceKind.Own, Id: var id }, Hop: { } hop }
-        && (hop.Is(HopTraits.Timer) || hop.From.Kind is PlaceKind.Journal or PlaceKind.Library)
-        && FieldsOf(before.Actors.GetValueOrDefault(id)) == FieldsOf(after.Actors.GetValueOrDefault(id));
+        && (hop.From.Kind == PlaceKind.Journal || ((hop.Is(HopTraits.Timer) || hop.From.Kind == PlaceKind.Library)
+            && FieldsOf(before.Actors.GetValueOrDefault(id)) == FieldsOf(after.Actors.GetValueOrDefault(id))));
 
     private static string SentenceOf(MessageStep step, List<Hop> sends)
     {
@@ -77,7 +88,7 @@ internal static class ProgramWords
         return step.What switch
         {
             HopEvent.Handled when step.Hop!.Is(HopTraits.Timer) => $"{actor} is woken by its timer{sending}.",
-            HopEvent.Handled when step.Hop.From.Kind == PlaceKind.Journal => $"{actor} hears from its journal{sending}.",
+            HopEvent.Handled when step.Hop.From.Kind == PlaceKind.Journal => $"{actor} has written to its journal{sending}.",
             HopEvent.Handled => $"{actor} handles {message}{sending}.",
             HopEvent.Awaited => $"{actor} begins to handle {message}, and waits.",
             HopEvent.Stashed => $"{actor} puts {message} into its stash.",

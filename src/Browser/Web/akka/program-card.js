@@ -1,5 +1,5 @@
 // One actor of a program on the stage: its shape, its name and state, its mailbox and its stash. A stream shows its stages instead.
-import { make, update } from "../base/dom.js";
+import { fill, make, update } from "../base/dom.js";
 import { counted, number } from "../base/words.js";
 import { queueOf } from "../stage/actor.js";
 import { inkOf } from "../stage/inks.js";
@@ -68,6 +68,5 @@ export function drawProgramActor(element, actor, isOpen) {
   const { kind, hasStopped, isAside, event } = actor;
   element.className = ["actor", `of-${kind}`, SHAPES[kind], paintOf(actor), hasStopped ? "down" : "running", isAside && "aside",
     isOpen && "open", event && `has-${event.text.split(/\s/)[0]}`].filter(Boolean).join(" ");
-  element.dataset.part = actor.name;
-  update(element, { ...actor, isAside: false }, () => [bodyOf(actor), labelOf(actor)]);
+  update(element, { ...actor, isAside: false }, () => [fill(bodyOf(actor), { "data-part": actor.name }), labelOf(actor)]);
 }

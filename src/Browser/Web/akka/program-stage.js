@@ -13,7 +13,8 @@ import { drawProgramActor } from "./program-card.js";
  * @typedef {import("../run/frames.js").ShownActor} ShownActor
  * @typedef {import("../run/frames.js").ShownHop} ShownHop
  * @typedef {import("../stage/geometry.js").Size} Size
- * @typedef {{nodes: import("../run/frames.js").AkkaNode[], sides: string[][], actors: ShownActor[], hops: ShownHop[], open?: number}} Scene
+ * @typedef {{nodes: import("../run/frames.js").AkkaNode[], sides: string[][], actors: ShownActor[], hops: ShownHop[], open?: number,
+ *   columns?: ShownActor[][]}} Scene With columns it is plain: no nodes are drawn or named, and messages travel all the way.
  */
 
 /** The classes that size the actors, the largest first. A bare stage leaves out those that its step or request does not speak of. */
@@ -34,8 +35,6 @@ export class ProgramStage extends HTMLElement {
   canHeal = false;
   /** Whether a node offers to be looked at alone. */
   canZoom = true;
-  /** Whether messages name no nodes, and travel all the way to their receivers. */
-  isPlain = false;
   #cast = make("div", { class: "cast" });
   #scene = make("div", { class: "scene" });
   #messages = new Messages();
@@ -73,13 +72,14 @@ export class ProgramStage extends HTMLElement {
 
   #draw() {
     if (!this.#shown || this.clientWidth === 0) return;
-    const { nodes, sides, actors, hops, open } = this.#shown;
+    const { nodes, sides, actors, hops, open, columns } = this.#shown;
     this.#cards = new Map(actors.map(({ id }) => [id, this.#cards.get(id) ?? this.#newCard(id)]));
     this.#heads = new Map(nodes.map(({ name }) => [name, this.#heads.get(name) ?? make("div", { class: "top" })]));
     for (const actor of actors) drawProgramActor(/** @type {HTMLElement} */ (this.#cards.get(actor.id)), actor, actor.id === open);
     for (const node of nodes) this.#drawHead(node, nodes.length > 1);
     const shownSides = sides.map(side => side.filter(name => this.#heads.has(name))).filter(side => side.length > 0);
-    update(this.#cast, [shownSides, this.canHeal, actors.map(({ id, parent }) => [id, parent])], () => this.#arrange(shownSides, actors));
+    update(this.#cast, [shownSides, this.canHeal, actors.map(({ id, parent }) => [id, parent])],
+      () => columns?.map(column => this.#columnOf(column)) ?? this.#arrange(shownSides, actors));
     this.#fit(actors.some(actor => actor.isAside) ? SIZES.ofStory : SIZES.usual, shownSides);
     this.#showHops(hops);
   }
@@ -100,6 +100,11 @@ export class ProgramStage extends HTMLElement {
       button([discOf(disc), make("span", { class: tone }, text)], () => raise("member"), { class: "name" }),
       hasOthers && this.canZoom && button("Look inside", () => raise("zoom"), { "class": "zoom", "aria-label": `Look inside ${node.name}` }),
     ]);
+  }
+
+  /** @param {ShownActor[]} column */
+  #columnOf(column) {
+    return make("div", { "class": "residents", "data-node": column[0].node }, column.map(({ id }) => this.#cards.get(id)));
   }
 
   /** @type {(sides: string[][], actors: ShownActor[]) => unknown} */
@@ -182,17 +187,20 @@ export class ProgramStage extends HTMLElement {
   #flightsOf(hops) {
     const firstOrder = Math.min(...hops.filter(({ id }) => !this.#departures.has(id)).map(hop => hop.order));
     const now = calm.matches ? -Infinity : performance.now();
+    const isPlain = Boolean(this.#shown?.columns);
     for (const { id, standing } of hops) {
-      if (this.isPlain && standing === "current" && this.#held.has(id)) this.#departures.set(id, now - LOOKS.held.rest * HOP_MS);
+      if (isPlain && standing === "current" && this.#held.has(id)) this.#departures.set(id, now - LOOKS.held.rest * HOP_MS);
     }
     this.#held = new Set(hops.filter(hop => hop.standing === "held").map(hop => hop.id));
     this.#departures = new Map(hops.map(({ id, order }) => [id, this.#departures.get(id) ?? now + (order - firstOrder) * BETWEEN_HOPS_MS]));
     // Those that the reader can act on come first, so they get room for their labels.
     return [...hops].sort((one, other) => Number(one.standing === "delivered") - Number(other.standing === "delivered")).map(hop => {
       const left = Math.max(-HOP_MS, this.#departures.get(hop.id) ?? 0);
-      const message = { key: { from: hop.from }, to: hop.to, name: hop.standing, label: this.isPlain ? hop.label : labelOf(hop), isLie: false };
+      const isQueued = isPlain && hop.standing === "held" && !hop.moves.some(move => move.line.startsWith("message release"));
+      const message = { key: { from: hop.from }, to: hop.to, name: hop.standing, label: isPlain ? hop.label : labelOf(hop), isLie: false, isQueued };
       const played = { ...LOOKS[hop.standing], title: hop.standing === "held" ? `held: ${hop.text}` : hop.text, insists: hop.standing !== "delivered" };
-      if (this.isPlain && hop.standing === "current") played.rest = 1;
+      if (isPlain && hop.standing === "current") played.rest = 1;
+      if (isQueued) Object.assign(played, { ink: "warn unsent", rest: 0.25 });
       return { id: hop.id, left, due: left + HOP_MS, message, played };
     });
   }

@@ -86,7 +86,10 @@ export class LessonCode {
     say(this.#title, file);
     this.#lines.hidden = isEditable;
     this.#editor.show(isEditable ? { step: number ?? 0, file, text, marked } : undefined);
-    update(this.#lines, text, () => lines.map(rowOf));
+    update(this.#lines, text, () => {
+      this.#scrollTo(lines.findIndex(line => /\bclass /.test(line)), 0);
+      return lines.map(rowOf);
+    });
     this.#mark(marked);
   }
 
@@ -98,6 +101,15 @@ export class LessonCode {
     list.querySelector("[aria-current]")?.removeAttribute("aria-current");
     if (!row) return;
     row.ariaCurrent = "true";
-    requestAnimationFrame(() => list.scrollTo({ top: row.offsetTop - list.clientHeight / 3 }));
+    this.#scrollTo(number - 1, 1 / 3);
+  }
+
+  /** @type {(place: number, share: number) => void} The share is how far down the pane that line ends up. */
+  #scrollTo(place, share) {
+    const list = this.#lines;
+    requestAnimationFrame(() => {
+      const row = /** @type {HTMLElement | undefined} */ (list.children[place]);
+      list.scrollTo({ top: (row?.offsetTop ?? 0) - share * list.clientHeight });
+    });
   }
 }

@@ -12,6 +12,23 @@ const commandOf = move => move.line.split(" ")[1];
 /** @param {import("../run/backend.js").Frame | undefined} frame */
 export const isOfLessonProgram = frame => Reflect.get(frame?.play?.saved.setup ?? {}, "lesson") === "program";
 
+/**
+ * A request runs from the left to the right. Actors of one class share a column, and Akka's helpers stand nearest to the network.
+ * @param {import("../run/frames.js").ShownActor[]} actors
+ */
+function columnsOf(actors) {
+  /** @type {(actor: typeof actors[0]) => number} */
+  const rankOf = ({ kind, node }) => Number(kind === "journal" || (kind === "library" && node !== "n1"));
+  const ordered = [...actors].sort((one, other) => one.node.localeCompare(other.node) || rankOf(other) - rankOf(one));
+  /** @type {Map<string, typeof actors>} */
+  const columns = new Map();
+  for (const actor of ordered) {
+    const key = `${actor.node} ${actor.fields?.map(field => field.name).join() || actor.id}`;
+    columns.set(key, [...columns.get(key) ?? [], actor]);
+  }
+  return [...columns.values()];
+}
+
 export class LessonProgram {
   element = make("div", { class: "lesson-program", hidden: "" });
   #stage = new ProgramStage();
@@ -22,7 +39,6 @@ export class LessonProgram {
   /** @param {import("../run/shots.js").ShotBackend} backend */
   constructor(backend) {
     this.#backend = backend;
-    this.#stage.isPlain = true;
     this.element.append(this.#stage);
     onEvent(this.element, "message", (flight, pill) => this.#chooseFate(flight.id, pill));
     backend.frames.add(frame => this.#draw(frame));
@@ -37,7 +53,7 @@ export class LessonProgram {
   #draw(frame) {
     const { nodes = [], actors: { actors = [], hops = [] } = {} } = frame.akka ?? {};
     this.element.hidden = !isOfLessonProgram(frame);
-    if (!this.element.hidden) this.#stage.show({ nodes, sides: [nodes.map(node => node.name)], actors, hops });
+    if (!this.element.hidden) this.#stage.show({ nodes, sides: [nodes.map(node => node.name)], actors, hops, columns: columnsOf(actors) });
   }
 
   /** @type {(id: number, pill: Element) => void} Where messages cannot be lost, a click delivers one at once. */
