@@ -89,9 +89,12 @@ public sealed class FrontPageTests
             .Concat(_gallery.List("models").Select(model => model!.Text("name"))).ToList();
 
         Assert.All(topics, topic => Assert.Contains(topic!.Text("opens"), playable));
-        Assert.Equal(
-            _gallery.List("lessons").Select(lesson => lesson!.Text("name")),
-            topics.Append(akka).SelectMany(topic => topic!["lessons"]?.AsArray() ?? []).Select(name => $"{name}").Distinct());
+        var ofTopics = topics.Append(akka).SelectMany(topic => topic!["lessons"]?.AsArray() ?? []).Select(name => $"{name}").ToList();
+
+        // The lessons on programs end the course, and belong to earlier topics.
+        var onPrograms = Lab.ProgramCourse.Lessons.Select(lesson => lesson.Name).ToList();
+        Assert.Empty(onPrograms.Except(ofTopics));
+        Assert.Equal(_gallery.List("lessons").Select(lesson => lesson!.Text("name")), ofTopics.Except(onPrograms).Concat(onPrograms));
     }
 
     /// <summary>How long the page takes for a gap between two moments at normal speed, as <c>playback.js</c> has it.</summary>

@@ -30,7 +30,7 @@ internal static class ProgramWords
     }
 
     /// <summary>The caption of a command after which no actor has had a turn.</summary>
-    public static string WithoutTurn(MessageStep[] steps, ActorsState after) => steps.Select(step => step.Hop).LastOrDefault() switch
+    public static string WithoutTurn(MessageStep[] steps, ActorsState after) => steps.LastOrDefault(HasHop)?.Hop switch
     {
         { } hop when IsInMailbox(hop, after) => $"{HopWords.LabelOf(hop)} waits in the mailbox of {hop.To.Name}.",
         { } hop when after.Remote.Exists(remote => remote.Hop.Id == hop.Id) => $"{hop.From.Name} sends {HopWords.LabelOf(hop)}.",
@@ -55,6 +55,8 @@ internal static class ProgramWords
         lines.AddRange(state.Remote.Select(remote => $"under way: {remote.Hop.Message.Label} to {remote.Hop.To.Name}"));
         return lines;
     }
+
+    private static bool HasHop(MessageStep step) => step.Hop is not null;
 
     private static string FieldsOf(ActorState? actor) =>
         actor is null ? "" : string.Join(", ", ActorFolding.FieldsOf(actor).Select(field => $"{field.Name} {field.Text}"));

@@ -87,9 +87,10 @@ export class LessonCode {
     this.#lines.hidden = isEditable;
     this.#editor.show(isEditable ? { step: number ?? 0, file, text, marked } : undefined);
     update(this.#lines, text, () => {
-      this.#scrollTo(lines.findIndex(line => /\bclass /.test(line)), 0);
+      this.#lines.scrollTop = 0;
       return lines.map(rowOf);
     });
+    if (!marked && this.#lines.scrollTop === 0) this.#scrollTo(lines.findIndex(line => /\bclass /.test(line)), 0);
     this.#mark(marked);
   }
 

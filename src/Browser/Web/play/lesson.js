@@ -267,7 +267,9 @@ class Tour {
     put(this.#foot, this.#footOf(lesson, activity));
     Object.assign(this.element.dataset, { phase: activity ?? phase, step: lesson.number });
     this.#explorer.disabled = !shots || !this.#stage.backend.frame?.play || isOfLessonProgram(this.#stage.backend.frame);
-    this.#stage.goal.show(activity && !goal ? undefined : lesson);
+    // While the engine starts, the first picture has its buttons already, dimmed.
+    const isAboutToPose = activity === "waiting" && phase === "ready" && goal && this.#run.isStarting;
+    this.#stage.goal.show(activity && !goal ? undefined : { ...lesson, phase: isAboutToPose ? "goal" : phase });
     this.#evidence.show(lesson);
     this.#code.show(lesson);
     this.#program.show(lesson);
