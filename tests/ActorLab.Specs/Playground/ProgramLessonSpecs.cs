@@ -22,7 +22,7 @@ public sealed class ProgramLessonSpecs
         site.Packs = packs.Task;
         var page = await site.Open();
         await page.ClickAsync("[data-path=beginner] .go");
-        await page.Shows(".lesson-program [data-part=server]", "charges 0");
+        await page.Shows(Actor("server"), "charges 0");
         packs.SetResult();
 
         await page.Shows(ReadersTurn);
@@ -49,8 +49,8 @@ public sealed class ProgramLessonSpecs
         await Click(page, "Pay", "Deliver it");
         await Click(page, "Paid", "Deliver it");
         await page.Shows(Reached, "Goal reached");
-        await page.Shows(".lesson-program [data-part=server]", "charges 2");
-        await page.Shows(".lesson-program [data-part=user]", "books 1");
+        await page.Shows(Actor("server"), "charges 2");
+        await page.Shows(Actor("user"), "books 1");
         Assert.Empty(site.Errors);
     }
 
@@ -67,10 +67,12 @@ public sealed class ProgramLessonSpecs
         await page.Shows(".lesson-code .bad", "Keep");
         await ReplaceLine(page, "Stash.Keep()", "Receive<Add>(add => { Stash.Stash(); });");
         await page.Shows(Reached, "Goal reached");
-        await page.Shows(".lesson-program [data-part=cart]", "books 1");
+        await page.Shows(Actor("cart"), "books 1");
         await page.Shows(".lesson-code [aria-current]", "{ Stash.Stash(); }");
         Assert.Empty(site.Errors);
     }
+
+    private static string Actor(string name) => $".lesson-program .actor:has([data-part={name}])";
 
     private static async Task Press(IPage page, string button)
     {
