@@ -29,7 +29,7 @@ public sealed class LearningTests
             var state = Send("run");
             state = step.Goal is null ? state : Send("run");
             Assert.True(state.TextOrNull("phase") == "seen", $"{state}");
-            if (!step.Commands[0].Line.StartsWith("lab experiment", StringComparison.Ordinal))
+            if (step.Commands[0].Line.Split(' ') is not (["lab", "experiment", ..] or ["model", "history", ..]))
             {
                 var frame = LastFrameOf(state);
                 var explored = new Page().Do("open", ("saved", frame["play"]!["saved"]));

@@ -55,7 +55,7 @@ internal sealed partial record HistoryOrder(Seq<HistoryOrder.Operation> Operatio
             var value = operation.Value == 0 ? null : $"{operation.Value}";
             ObjectCommand command = operation.IsWrite ? new ObjectCommand.Write(value) : new ObjectCommand.Read();
             var client = new Address(new NodeId($"n{number + 1}"), "client");
-            return new HistoryOperation(client, 1, command, from, to, Outcome.Ok, operation.IsWrite ? null : value);
+            return new HistoryOperation(client, 1, command, from, to, Outcome.Ok, operation.IsWrite ? null : new ObjectReply.Value(value));
         });
         var result = LinearizabilityChecker.Check(new History([.. history.OrderBy(one => one.InvokedAt)]), RegisterModel);
         return result.Verdict == LinearizabilityVerdict.Linearizable;

@@ -84,7 +84,7 @@ export class GoalControls {
     let menu = "";
     if (offer) menu = offer.flight === undefined ? this.#actorOf(offer) : having("flight", offer.flight);
     else if (palette === "message") menu = `.flight:not(.lost, .unsent)[aria-label*="${CSS.escape(subject)}"]`;
-    else if (subject) menu = `button${having("node", subject)}`;
+    else if (subject) menu = having("node", subject);
     const entry = palette === "message" ? `dialog [data-line^="message ${command}"]` : "";
     pointAt([direct, entry, document.querySelector(direct) ? "" : menu].filter(Boolean));
   }
