@@ -57,6 +57,7 @@ internal static class SiteMaker
         site.Add("index.html", () => bundler.Page("ActorLab playground", "", Policy));
         site.Add("app.js", () => bundler.Script("play/main.js"));
         site.Add("app.css", () => bundler.Style("play/main.css"));
+        site.Add("play/lesson-panes.css", () => bundler.Style("play/lesson-panes.css"));
         site.Add("icon.svg", () => read("base/icon.svg"));
         site.Add("diagram.html", () => DiagramHtml.Blank());
         site.Add("play/worker.js", () => bundler.Script("play/worker.js"));

@@ -26,6 +26,12 @@ function rowOf(line) {
   return row;
 }
 
+/** @type {(words: string, lines: string[]) => number} From 1; 0 for none. A line of code with whole words wins over any other. */
+function numberOf(words, lines) {
+  const whole = new RegExp(words.replace(/[^\w ]/g, "\\$&").replace(/^\w/, "\\b$&").replace(/\w$/, "$&\\b"));
+  return lines.findIndex(line => whole.test(line.split("//")[0])) + 1 || lines.findIndex(line => line.includes(words)) + 1;
+}
+
 export class LessonCode {
   element = make("section", { "class": "panel lesson-code", "aria-label": "Code", "data-part": "code", "hidden": "" });
   #title = make("h2");
@@ -80,7 +86,7 @@ export class LessonCode {
     const edited = Reflect.get(saved?.setup ?? {}, "edited") ?? {};
     const text = (edited.file === file ? edited.text : this.#files[file]) ?? `// There is no file called ${file}.`;
     const lines = text.trimEnd().split("\n");
-    const named = words.length > 0 ? lines.findIndex(line => line.includes(words.join(" "))) + 1 : 0;
+    const named = words.length > 0 ? numberOf(words.join(" "), lines) : 0;
     const marked = named || ran.find(line => line.file.split(/[/\\]/).pop() === file)?.number || 0;
     const isEditable = phase === "goal" && Boolean(goal?.allowed.includes("program edit"));
     say(this.#title, file);

@@ -315,6 +315,10 @@ class Tour {
   }
 }
 
+/** Without its styles a lesson is still usable, so a failure ends the wait too. */
+const styled = new Promise(resolve =>
+  document.head.append(make("link", { rel: "stylesheet", href: "play/lesson-panes.css", load: resolve, error: resolve })));
+
 /** @type {Tour | undefined} */
 let tour;
 
@@ -327,6 +331,7 @@ export async function openLesson(room, [name = "", level], left) {
   if (!index.lessons.some(known => known.name === name)) throw new Error(`The playground has no lesson called “${name.slice(0, 60)}”.`);
   /** @type {import("./lesson-run.js").LessonFile} */
   const file = await loadJson(`lessons/${name}.json`);
+  await styled;
   if (left.aborted) return;
   const isNew = tour?.name !== name;
   if (!tour || isNew) {
