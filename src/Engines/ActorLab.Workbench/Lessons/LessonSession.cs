@@ -92,7 +92,8 @@ internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host
     public async Task<LessonState> Next(Action<Output> write, CancellationToken stopped)
     {
         var state = Current.State ?? throw NoLesson();
-        if (state is { Phase: LessonPhase.Seen, Attempt.Restart: not null } && state.Number < state.Plan.Steps.Count)
+        if (state is { Phase: LessonPhase.Seen, Attempt.Restart: not null } && state.Number < state.Plan.Steps.Count
+            && state.Plan.BuildsOn(state.Number + 1, state.Number))
         {
             // The later steps were written for the solution, so it takes the place of the student's own way.
             await RunCommands(_ => { }, stopped).ConfigureAwait(false);
