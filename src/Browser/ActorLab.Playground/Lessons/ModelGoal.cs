@@ -123,7 +123,7 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
 
         // A button may make steps that the stage does not offer.
         return !_goal.Allowed.IsEmpty && !_goal.Buttons.IsEmpty && Run.Offers.Count > 0 ? new GoalOutlook(null)
-            : DeadEnd(seen.Count == 0 ? "Nothing more can happen." : "The checker has tried all that can still happen.");
+            : DeadEnd(seen.Count == 0 ? "No move is left." : "The checker has tried all that can still happen.");
     }
 
     /// <summary>Two steps to the same state are tried once, unless the goal is about what they say.</summary>

@@ -41,7 +41,7 @@ export class LessonEvidence {
     const { shots, phase, isStepped, transcript, goal } = lesson;
     this.#lesson = { ...lesson, phase: "ready" };
     if (!shots || phase === "missed") put(this.element, transcriptOf(this.#lesson));
-    else if (goal?.moves) put(this.element, !isStepped && transcriptOf({ ...lesson, transcript: transcript.slice(1, 1 + MAX_REPLY) }));
+    else if (goal?.moves) put(this.element, !isStepped && transcriptOf({ ...lesson, transcript: transcript.slice(1).slice(-MAX_REPLY) }));
     else put(this.element, phase === "seen" && !isStepped && transcriptOf({ ...lesson, transcript: markedIn(transcript) }));
     this.element.firstElementChild?.scrollTo(0, this.element.firstElementChild.scrollHeight);
   }

@@ -52,7 +52,7 @@ class Tour {
     this.#stage = new LessonStage(number => this.#run.shotAt(number));
     this.#stage.backend.move = line => this.#move(line);
     const { view, again, source } = this.#stage;
-    view.centre.append(this.#evidence.element);
+    this.#stage.goal.element.before(this.#evidence.element);
     this.#code = new LessonCode(this.#stage.backend, file.source.files, (line, code) => this.#move(line, code));
     view.extras.append(this.#code.element);
     this.#program = new LessonProgram(this.#stage.backend);

@@ -7,6 +7,8 @@ import { viewOf } from "../stage/view.js";
 import { isStandalone, viewpointOf } from "./akka-frames.js";
 
 const MAX_LETTERS = 150;
+/** Such as "(5.2, 5.4)", "(rule 2)" or "(phase 1b)". */
+const SECTIONS = / \((\d\.\d[\d., ]*|(rule|phase) \w+)\)/g;
 /** @type {Record<string, string>} */
 const FATES = { kill: "crashes", start: "starts again", pause: "is paused", resume: "resumes" };
 
@@ -37,11 +39,12 @@ const isAboutActors = akka =>
   Boolean(akka.actors) && (akka.actors?.isStep || isStandalone(akka) || (akka.explanation[0]?.topic === "calm" && Boolean(akka.actors?.caption)));
 
 export class RunCaption extends HTMLElement {
-  /** @param {import("./backend.js").Backend} backend */
-  constructor(backend, skipsLocalSteps = false) {
+  /** @param {import("./backend.js").Backend} backend A lesson's caption leaves out a node's talk with itself, and the paper's sections. */
+  constructor(backend, isOfLesson = false) {
     super();
     /** @param {import("./backend.js").Turn} turn */
-    const isChosen = ({ isLocal, highlight, answers }) => !skipsLocalSteps || !isLocal || Boolean(highlight) || answers;
+    const isChosen = ({ what, isLocal, highlight, answers }) =>
+      !isOfLesson || !(isLocal || what.includes(" gets its own ")) || Boolean(highlight) || answers;
     backend.frames.add(frame => {
       const { akka, isApplication } = frame;
       this.hidden = isStandalone(akka) && !akka?.actors;
@@ -55,7 +58,7 @@ export class RunCaption extends HTMLElement {
       const { actors, numberName } = viewOf(frame, backend.scenario);
       const inks = inksOf(actors);
       /** @param {string} text */
-      const readable = text => withInks(spelledOut(text, numberName), inks);
+      const readable = text => withInks(spelledOut(isOfLesson ? text.replace(SECTIONS, "") : text, numberName), inks);
       update(this, [turn, ...inks], () => turn && make("p", {},
         make("span", { class: turn.why && "cause" }, readable(withFateInWords(withRoleFirst(turn.what))), turn.why && " → "), readable(turn.why)));
     });

@@ -35,7 +35,8 @@ export class LessonStage {
   #interleaving = make("div", { class: "interleaving scroll", tabindex: 0 });
   #range = { from: 0, to: 0 };
   #showsFields = false;
-  #speaksOfVerdict = false;
+  /** @type {string[]} A goal says in its own words what has broken. */
+  #verdictsShown = [];
   /** @type {FigureWish | undefined} That of a step whose first frame has yet to come. */
   #figure;
 
@@ -50,17 +51,17 @@ export class LessonStage {
     side.hidden = true;
     put(side);
     put(this.#told, new RunCaption(this.backend, true));
-    centre.append(this.#interleaving, make("div", { "class": "caption", "data-part": "caption" }, this.#note, this.#told), this.goal.element, verdict);
+    centre.append(this.#interleaving, make("div", { "class": "caption", "data-part": "caption" }, this.#note, this.#told), verdict, this.goal.element);
     state.want(false);
     this.backend.frames.add(() => this.#show());
   }
 
   /**
    * Resolves once the last picture is shown, or the reader has chosen another.
-   * @param {Pick<import("./lesson-view.js").Lesson, "shots" | "look" | "isStepped" | "showsFields">} step
+   * @param {Pick<import("./lesson-view.js").Lesson, "shots" | "look" | "isStepped" | "showsFields" | "goal">} step
    * @param {{from?: number, delay?: number, isBrisk?: boolean}} [film] With it, the pictures before the last are shown too.
    */
-  async show({ shots, look, isStepped, showsFields }, film) {
+  async show({ shots, look, isStepped, showsFields, goal }, film) {
     this.backend.pause();
     if (!shots) {
       this.view.classList.add("blank");
@@ -69,7 +70,7 @@ export class LessonStage {
     this.#range = { from: film?.from ?? shots.from, to: shots.to };
     this.#figure = { title: figureIn(look), isStepped };
     this.#showsFields = showsFields;
-    this.#speaksOfVerdict = look.includes("verdict");
+    this.#verdictsShown = look.includes("verdict") ? ["holds", "broken", "notJudged"] : goal ? [] : ["broken"];
     this.again.disabled = !film || this.#range.from === shots.to;
     await (film ? this.backend.play(this.#range, film) : this.backend.show(shots.to));
   }
@@ -79,7 +80,7 @@ export class LessonStage {
     if (!shot) return;
     const note = noteOf(shot);
     this.view.classList.remove("blank");
-    this.view.verdict.hidden = !scenario?.verdicts?.some(({ standing }) => this.#speaksOfVerdict ? standing !== "idle" : standing === "broken");
+    this.view.verdict.hidden = !scenario?.verdicts?.some(({ standing }) => this.#verdictsShown.includes(standing));
     say(this.source, shot.source);
     update(this.#note, [at, shot.frame.play?.saved], () => note);
     this.#told.hidden = note !== undefined;

@@ -42,7 +42,11 @@ export class Overlay {
     if (!actor) return;
     const take = () => this.labels.dispatchEvent(new CustomEvent("take", { bubbles: true, detail: move }));
     const attributes = { "class": "prompt-to", "aria-label": `${address}: ${label}`, "data-move": move };
-    this.#place(button(label, take, attributes), floor, size => [...beside(actor, size), ...beside(actor.whole, size), ...overAndUnder(actor.whole, size)]);
+    // Servers with logs stand in a column, and their messages need the room at its left.
+    /** @param {{width: number, height: number}} size */
+    const underWords = ({ width, height }) => actor.log ? [1, 1.4, 1.8].map(rows => ({ x: actor.x + (actor.width + width) / 2, y: actor.y + rows * height })) : [];
+    this.#place(button(label, take, attributes), floor,
+      size => [...underWords(size), ...beside(actor, size), ...beside(actor.whole, size), ...overAndUnder(actor.whole, size)]);
   }
 
   /** @type {(group: import("../run/frames.js").GroupFrame, depth: number, placed: Placed[], floor: import("./geometry.js").Floor) => void} */

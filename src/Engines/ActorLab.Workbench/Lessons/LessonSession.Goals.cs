@@ -68,7 +68,7 @@ internal sealed partial class LessonSession
                     ?? new GoalOutlook(await NextOfSolution(state, running).ConfigureAwait(false));
                 var isOver = outlook.DeadEnd is not null && state.Step.Goal!.IsRetry;
                 var attempt = state.Attempt with { Outlook = outlook };
-                update(before => isOver ? Reached(before) : before with { Phase = LessonPhase.Goal, Attempt = attempt });
+                update(before => (isOver ? Reached(before) : before with { Phase = LessonPhase.Goal }) with { Attempt = attempt });
             },
             stopped).ConfigureAwait(false);
     }

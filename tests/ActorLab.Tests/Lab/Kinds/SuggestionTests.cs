@@ -18,8 +18,8 @@ public sealed class SuggestionTests
         Assert.Equal(expected, string.Join(", ", For(scenario, nodes, store, without)));
 
     [Theory]
-    [InlineData("raft", "", "raft put colour blue, raft get colour --node n3, raft log n3, raft transfer n1, node kill n1")]
-    [InlineData("raft", "n1", "raft put colour blue, raft get colour --node n3, raft log n3")]
+    [InlineData("raft", "", "raft put colour blue, raft get colour --node n3, raft transfer n1, node kill n1, raft status")]
+    [InlineData("raft", "n1", "raft put colour blue, raft get colour --node n3")]
     [InlineData("hybrid", "",
         "clocks skew n2 400ms, hybrid send n1 --node n2, hybrid event --node n1, clocks skew n2 5m, hybrid send n1 --node n2")]
     public void A_lab_suggests_the_first_commands_of_its_lesson(string scenario, string without, string expected) =>
