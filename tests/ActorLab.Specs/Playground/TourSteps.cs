@@ -29,7 +29,7 @@ internal static class TourSteps
             var phase = await page.PhaseAtRest();
             var screen = await page.InnerTextAsync(".lesson .screen");
             var unmatched = await page.EvaluateAsync<string[]>(UnmatchedHighlights);
-            Assert.True(await page.InnerTextAsync(Status) == "", $"{await page.InnerTextAsync(Status)} in: {screen}");
+            Assert.False(await page.IsVisibleAsync($"{Status}.bad"), $"{await page.InnerTextAsync(Status)} in: {screen}");
             Assert.True(unmatched.Length == 0, $"Nothing matches {string.Join(" or ", unmatched)} in: {screen}");
             if (await page.Locator(selector).CountAsync() > 0)
             {
@@ -65,7 +65,7 @@ internal static class TourSteps
     private static async Task FollowHint(IPage page)
     {
         await page.Press("Hint");
-        await page.Shows($"{Status}:not(:empty)");
+        await page.Shows($"{Status}:is(.hinted, .dead-end)");
         if (!await page.IsVisibleAsync($"{Status}.marked"))
         {
             await page.Press("Hint");

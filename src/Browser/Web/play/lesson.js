@@ -107,7 +107,9 @@ class Tour {
     }
     if (action !== this.#actions) return false;
     this.#draw(this.#lesson);
-    this.#tell(trouble || this.#lesson.note, "bad");
+    const { note, followsSolution, goal } = this.#lesson;
+    if (trouble || note) this.#tell(trouble || note, "bad");
+    else this.#tell(followsSolution && !goal?.moves && "You found another way. The lesson goes on from its own solution.");
     return !trouble;
   }
 
@@ -202,9 +204,12 @@ class Tour {
   }
 
   async #undo() {
-    this.#draw(this.#lesson, "waiting");
-    await this.#run.ask({ command: "undo" });
-    await this.#stage.show(this.#lesson);
+    const isUndone = await this.#act(async () => {
+      this.#draw(this.#lesson, "waiting");
+      await this.#run.ask({ command: "undo" });
+      await this.#stage.show(this.#lesson);
+    });
+    if (isUndone && this.#lesson.isStepped) await this.#ponder();
   }
 
   async #next() {
@@ -303,7 +308,7 @@ class Tour {
         button("Back", () => this.#act(() => this.#back()),
           { "disabled": isBusy || (number === 1 && phase !== "finished" && !this.#isExplained), "aria-keyshortcuts": "ArrowLeft" }),
         phase === "goal" && [
-          button("Undo", () => this.#act(() => this.#undo()), { "disabled": Boolean(activity) || !goal?.canUndo, "aria-keyshortcuts": "u" }),
+          button("Undo", () => this.#undo(), { "disabled": Boolean(activity) || !goal?.canUndo, "aria-keyshortcuts": "u" }),
           button("Hint", () => this.#hint(), { "disabled": Boolean(activity), "aria-keyshortcuts": "i" }),
         ]),
       make("div", { class: "buttons place" },

@@ -39,12 +39,11 @@ const isAboutActors = akka =>
   Boolean(akka.actors) && (akka.actors?.isStep || isStandalone(akka) || (akka.explanation[0]?.topic === "calm" && Boolean(akka.actors?.caption)));
 
 export class RunCaption extends HTMLElement {
-  /** @param {import("./backend.js").Backend} backend A lesson's caption leaves out a node's talk with itself, and the paper's sections. */
+  /** @param {import("./backend.js").Backend} backend A lesson's caption leaves out a role's talk with itself, and the paper's sections. */
   constructor(backend, isOfLesson = false) {
     super();
     /** @param {import("./backend.js").Turn} turn */
-    const isChosen = ({ what, isLocal, highlight, answers }) =>
-      !isOfLesson || !(isLocal || what.includes(" gets its own ")) || Boolean(highlight) || answers;
+    const isChosen = ({ what, highlight, answers }) => !isOfLesson || !what.includes(" gets its own ") || Boolean(highlight) || answers;
     backend.frames.add(frame => {
       const { akka, isApplication } = frame;
       this.hidden = isStandalone(akka) && !akka?.actors;
@@ -52,7 +51,7 @@ export class RunCaption extends HTMLElement {
       if (ofActors !== undefined) return update(this, ofActors, () => make("p", {}, ofActors));
       if (akka && isApplication) return update(this, [akka.explanation[0], akka.events[0]], () => captionOfCluster(akka));
       const turns = backend.scenario?.time?.steps.map(step => step.turn) ?? [];
-      // Whoever steers has just chosen the last step, whatever it did. A lesson may add those within a node.
+      // Whoever steers has just chosen the last step, whatever it did. A lesson may add what a role tells itself.
       const isWanted = frame.play?.saved.setup.steered ? isChosen : isEvent;
       const turn = [...turns].reverse().find(isWanted) ?? turns.at(-1);
       const { actors, numberName } = viewOf(frame, backend.scenario);

@@ -70,7 +70,8 @@ export class GoalControls {
     const named = (label, line) => button(label, () => this.#backend.move?.(line), { "data-line": line });
     put(this.element, goal && [
       goal.buttons.map(({ label, line }) => named(label, line)),
-      isModel && this.#offers.map(({ move, turn }) => button(turn.what, () => this.#backend.move?.(lineOf(move)), { "data-move": move })),
+      this.#offers.filter(offer => isModel || this.#isOffStage(offer))
+        .map(({ move, turn }) => button(withRoleFirst(turn.what), () => this.#backend.move?.(lineOf(move)), { "data-move": move })),
       !lesson?.isStepped && named("Let time pass", WAIT),
     ]);
     pointAt([]);
@@ -87,6 +88,11 @@ export class GoalControls {
     else if (subject) menu = having("node", subject);
     const entry = palette === "message" ? `dialog [data-line^="message ${command}"]` : "";
     pointAt([direct, entry, document.querySelector(direct) ? "" : menu].filter(Boolean));
+  }
+
+  /** @param {Offer} offer Whether it is a plain step for which the stage has neither a message nor a button, such as a restart. */
+  #isOffStage({ kind, flight, prompt, about }) {
+    return kind === "step" && flight === undefined && !prompt && this.#offers.filter(other => other.about === about).length === 1;
   }
 
   /** @param {Offer} offer */

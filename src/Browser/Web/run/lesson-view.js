@@ -16,6 +16,7 @@ import { elementsOf } from "./output.js";
  * @property {{title: string, first: number, last: number}[]} levels By the numbers of their steps.
  * @property {Goal | null} goal
  * @property {string | null} code A file to show, and perhaps the words of a line to mark.
+ * @property {boolean} followsSolution Whether the solution of the last goal has replaced other moves of the reader's.
  * @property {boolean} showsFields Whether actors that have a face show their fields too.
  * @property {string[]} look The parts of the stage to highlight.
  * @property {import("./shots.js").Range | null} shots

@@ -21,6 +21,7 @@ internal static class LessonJson
         ["levels"] = ArrayOf(state.Plan.Levels.Select(
             level => new JsonObject { ["title"] = level.Title, ["first"] = level.First, ["last"] = level.Last })),
         ["goal"] = state.Step.Goal is { } goal ? GoalOf(state, goal) : null,
+        ["followsSolution"] = state.FollowsSolution,
         ["showsFields"] = ShowsFields(state),
         ["code"] = StepsOfLevel(state, state.Number).LastOrDefault(step => step.Code is not null)?.Code,
         ["look"] = ArrayOf(LookOf(state).Select(part => (JsonNode)state.Fill(part))),

@@ -94,6 +94,14 @@ internal sealed partial class LessonSession
     private static bool IsMeant(string wanted, string made) =>
         !CommandLine.Split(wanted).Except(CommandLine.Split(made).SelectMany(word => word.Split('=').Append(word))).Any();
 
+    /// <summary>In the checker a move is a single step, so it says nothing about the solution's commands.</summary>
+    private static bool HasOtherCommands(LessonState state)
+    {
+        var made = state.Attempt!.Moves.Select(move => move.Line).Where(line => line != LessonGoal.Wait).ToList();
+        var wanted = state.Step.Solution.Where(command => !command.Repeats).Select(command => state.Fill(command.Line)).ToList();
+        return !state.Step.IsForModel && (made.Count != wanted.Count || !wanted.Zip(made).All(pair => IsMeant(pair.First, pair.Second)));
+    }
+
     private GoalAttempt OpenAttempt() => Current.State is { Phase: LessonPhase.Goal, Attempt: { } attempt }
         ? attempt
         : throw new CommandFailed("No goal is open: lesson show says where you are.");

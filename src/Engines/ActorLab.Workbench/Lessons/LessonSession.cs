@@ -97,7 +97,7 @@ internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host
         {
             // The later steps were written for the solution, so it takes the place of the student's own way.
             await RunCommands(_ => { }, stopped).ConfigureAwait(false);
-            return Change(solved => solved.Next());
+            return Change(solved => solved.Next() with { FollowsSolution = HasOtherCommands(state) });
         }
 
         return state.Phase switch

@@ -52,6 +52,9 @@ internal sealed record LessonState(LessonPlan Plan, LessonStep? SetUp)
     /// <summary>Null until the stage of the step's goal is set, and after its solution was shown.</summary>
     public GoalAttempt? Attempt { get; init; }
 
+    /// <summary>Whether the solution of the goal before this step has replaced other commands of the student's.</summary>
+    public bool FollowsSolution { get; init; }
+
     public int Predictions { get; private init; }
 
     public int RightPredictions { get; private init; }
@@ -101,7 +104,16 @@ internal sealed record LessonState(LessonPlan Plan, LessonStep? SetUp)
 
     public LessonState At(int number)
     {
-        var state = this with { Number = number, Done = 0, Answer = null, Transcript = [], Note = null, Attempt = null };
+        var state = this with
+        {
+            Number = number,
+            Done = 0,
+            Answer = null,
+            Transcript = [],
+            Note = null,
+            Attempt = null,
+            FollowsSolution = false,
+        };
         return state with { Phase = state.Step.Prediction is null ? LessonPhase.Ready : LessonPhase.Predict };
     }
 }
