@@ -90,11 +90,11 @@ public sealed class GoalTests
     }
 
     [Fact]
-    public void An_attack_that_is_meant_to_fail_ends_when_nothing_can_come_of_it()
+    public void An_attack_that_is_meant_to_fail_does_not_end_before_it_has()
     {
         Pose(ChosenTwice.Replace("goal:", "again:", StringComparison.Ordinal));
         Move("model drop");
-        Assert.Equal("seen", Send("ponder").Text("phase"));
+        Assert.Contains("does not put the new rule to the test", Send("ponder")["goal"]!.Text("deadEnd"), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -65,14 +65,8 @@ internal sealed class LessonView(OutputWriter output, bool? hasShortcuts)
 
     public void GiveHint(LessonState state)
     {
-        if (state is not { Phase: LessonPhase.Goal, Attempt.Outlook: { } outlook })
-        {
-            Show(state, state);
-            return;
-        }
-
         Paragraph(state.Show(state.Step.Goal!.Hint));
-        output.Line(outlook switch
+        output.Line(state.Attempt!.Outlook switch
         {
             { DeadEnd: { } reason } => reason,
             { Next: LessonGoal.Wait } => "Let some time pass.",

@@ -50,7 +50,8 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
 
     private static string LineOf(string move) => $"model move {ShellWord.Of(move)}";
 
-    private static GoalOutlook DeadEnd(string reason) => new(null, $"The goal is out of reach from here. {reason}");
+    private GoalOutlook DeadEnd(string reason) =>
+        new(null, _goal.IsRetry ? "This way does not put the new rule to the test." : $"The goal is out of reach from here. {reason}");
 
     private IEnumerable<Offer> Allowed(Map<string, string> values)
     {

@@ -30,7 +30,7 @@ export function screenOf({ say, step, goal, question, choices, answer }, write, 
 
 /** @type {(lesson: Lesson, write: Writer) => unknown} */
 function outcomeOf({ goal, answer, right, choices, whyNot }, write) {
-  if (goal?.isRetry) return make("h3", { class: "good" }, goal.deadEnd ? "Nothing has come of it." : "It cannot be done.");
+  if (goal?.isRetry) return make("h3", { class: "good" }, "It cannot be done.");
   if (goal) return make("h3", { class: goal.moves > 0 && "good" }, goal.moves > 0 ? "✓ Goal reached." : "That is one way.");
   if (typeof right !== "number") return undefined;
   if (answer === right) return make("h3", { class: "good" }, "✓ Right.");

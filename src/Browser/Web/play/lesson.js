@@ -181,10 +181,9 @@ class Tour {
     const action = this.#actions;
     await this.#run.ask({ command: "ponder" }).catch(() => {});
     if (action !== this.#actions) return undefined;
-    const { phase, goal } = this.#lesson;
-    if (phase !== "goal") this.#draw(this.#lesson);
-    else if (goal?.deadEnd) this.#tell(`${goal.deadEnd} Undo a move.`, "dead-end");
-    return phase === "goal" ? goal : undefined;
+    const { goal } = this.#lesson;
+    if (goal?.deadEnd) this.#tell(`${goal.deadEnd} Undo a move.`, "dead-end");
+    return goal;
   }
 
   /** The first hint is in words. Later ones mark a move. */

@@ -49,6 +49,7 @@ export class GoalControls {
     // In the checker a click is one of its offers. On nodes, the stage's own menus give the commands.
     for (const [type, handle] of Object.entries(handlers)) {
       view.addEventListener(type, event => {
+        if (!this.#lesson && type.startsWith("message")) event.stopPropagation(); // Its menu would offer nothing.
         if (!this.#lesson?.isStepped) return;
         event.stopPropagation();
         handle(/** @type {CustomEvent} */ (event).detail, /** @type {Element} */ (event.target));

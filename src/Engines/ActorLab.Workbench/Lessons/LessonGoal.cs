@@ -14,7 +14,7 @@ internal sealed record LessonGoal(string Text, int SetUpCount, int CheckCount)
     /// <summary>The move that only lets time pass.</summary>
     public const string Wait = "wait";
 
-    /// <summary>Whether it invites an attack that now fails. Then it is also over when nothing can come of it any more.</summary>
+    /// <summary>Whether it invites an attack that now fails. Then its checks say that the reader has seen it fail.</summary>
     public bool IsRetry { get; init; }
 
     public string Hint { get; init; } = "";

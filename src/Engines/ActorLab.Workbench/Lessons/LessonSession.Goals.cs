@@ -57,7 +57,7 @@ internal sealed partial class LessonSession
         });
     }
 
-    /// <summary>Finds a move that leads to the goal, or that none does. An attack that is meant to fail then ends.</summary>
+    /// <summary>Finds a move that leads to the goal, or that none does.</summary>
     public async Task<LessonState> Ponder(CancellationToken stopped)
     {
         OpenAttempt();
@@ -66,9 +66,7 @@ internal sealed partial class LessonSession
             {
                 var outlook = state.Attempt!.Outlook ?? stage?.Ponder(state)
                     ?? new GoalOutlook(await NextOfSolution(state, running).ConfigureAwait(false));
-                var isOver = outlook.DeadEnd is not null && state.Step.Goal!.IsRetry;
-                var attempt = state.Attempt with { Outlook = outlook };
-                update(before => (isOver ? Reached(before) : before with { Phase = LessonPhase.Goal }) with { Attempt = attempt });
+                update(before => before with { Phase = LessonPhase.Goal, Attempt = state.Attempt with { Outlook = outlook } });
             },
             stopped).ConfigureAwait(false);
     }
