@@ -103,7 +103,7 @@ public static class RaceScenario
         return new Scenario
         {
             Name = Name,
-            Illustration = new() { Facts = FactsOf, Card = CardOf, Label = LabelOf },
+            Illustration = new() { Facts = FactsOf, Card = CardOf, Label = LabelOf, Figures = RaceFigures.Draw },
             Placements =
             [
                 .. Racer.Nodes.Select(node =>

@@ -17,7 +17,13 @@ export function writerFor({ frame, scenario }) {
  * What the reader sees before the step's explanation.
  * @type {(lesson: Lesson, write: Writer, predict?: (choice: number) => unknown) => unknown}
  */
-export function screenOf({ say, step, goal, question, choices, answer }, write, predict) {
+export function screenOf(lesson, write, predict) {
+  const intro = !lesson.hasLevels && lesson.number === 1 && lesson.intro;
+  return [intro && make("p", { class: "dim intro" }, write(intro)), taskOf(lesson, write, predict)];
+}
+
+/** @type {(lesson: Lesson, write: Writer, predict?: (choice: number) => unknown) => unknown} */
+function taskOf({ say, step, goal, question, choices, answer }, write, predict) {
   if (goal) return [make("h2", {}, write(goal.text)), say && make("p", { class: "dim" }, write(say))];
   if (!question) return make("p", { class: "thought" }, write(say || step));
   return [
@@ -29,13 +35,15 @@ export function screenOf({ say, step, goal, question, choices, answer }, write, 
 }
 
 /** @type {(lesson: Lesson, write: Writer) => unknown} */
-function outcomeOf({ goal, answer, right, choices, whyNot }, write) {
+function outcomeOf({ goal, answer, right, choices, whyNot, hasLevels }, write) {
   if (goal?.isRetry) return make("h3", { class: "good" }, "It cannot be done.");
   if (goal) return make("h3", { class: goal.moves > 0 && "good" }, goal.moves > 0 ? "✓ Goal reached." : "That is one way.");
   if (typeof right !== "number") return undefined;
   if (answer === right) return make("h3", { class: "good" }, "✓ Right.");
-  const reason = typeof answer === "number" && (whyNot ?? `It is: ${choices[right]}`);
-  return make("p", { class: reason ? "why not" : "why" }, make("b", { class: reason && "bad" }, reason ? "Not quite. " : "The answer: "), write(reason || choices[right]));
+  const told = make("p", { class: "why" }, make("b", {}, "The answer: "), write(choices[right]));
+  if (typeof answer !== "number") return told;
+  // In a level the explanation itself gives the answer, and a screen has few words.
+  return [make("p", { class: "why not" }, make("b", { class: "bad" }, "Not quite. "), write(whyNot ?? "")), !(hasLevels && whyNot) && told];
 }
 
 /** @type {(lesson: Lesson, write: Writer) => unknown} */

@@ -8,10 +8,10 @@ import { pointAt, spotlight } from "../run/spotlight.js";
 import { Stopped } from "./engine.js";
 import { LessonCode } from "./lesson-code.js";
 import { LessonEvidence } from "./lesson-evidence.js";
+import { footOf } from "./lesson-foot.js";
 import { isOfLessonProgram, LessonProgram } from "./lesson-program.js";
 import { LessonRun } from "./lesson-run.js";
 import { explanationOf, screenOf, writerFor } from "./lesson-screen.js";
-import { dotsOf, levelOf, openLevels } from "./levels.js";
 import { addressOf } from "./links.js";
 import { waysOnFrom } from "./onward.js";
 import { stepIn } from "./paths.js";
@@ -19,7 +19,7 @@ import { keepProgress, readProgress } from "./progress.js";
 import { index, loadJson } from "./site.js";
 
 /** @typedef {import("../run/lesson-view.js").Lesson} Lesson */
-/** @typedef {"waiting" | "playing"} Activity */
+/** @typedef {import("./lesson-foot.js").Activity} Activity */
 
 /** A step that runs by itself first leaves this much time to read. */
 const READING_MS_PER_LETTER = 25;
@@ -38,6 +38,18 @@ class Tour {
   #hasHinted = false;
   /** Counts the reader's actions. One that has been overtaken draws nothing more. */
   #actions = 0;
+  /** @type {import("./lesson-foot.js").Steering} */
+  #steering = {
+    back: () => this.#act(() => this.#back()),
+    next: () => this.#act(() => this.#next()),
+    enter: () => this.#act(() => this.#enter()),
+    run: () => this.#act(() => this.#runStep()),
+    skipFilm: () => this.#act(() => this.#stage.show(this.#lesson)),
+    startAt: step => this.#act(() => this.#startAt(step)),
+    undo: () => this.#undo(),
+    hint: () => this.#hint(),
+    stop: () => this.#run.stop(),
+  };
   #code;
   #more;
   #program;
@@ -58,7 +70,7 @@ class Tour {
     this.#program = new LessonProgram(this.#stage.backend);
     view.centre.prepend(this.#program.element);
     this.#more = moreMenu(again, view.state.opener, this.#evidence.opener, this.#explorer,
-      button("Start over", () => this.#act(() => this.#startAt(1))), source);
+      button("Start over", () => this.#steering.startAt(1)), source);
     put(this.element, this.#words, this.#status, view, this.#foot);
     // The second half of a double click on "Next" would give away the next question.
     this.#foot.addEventListener("click", event => {
@@ -268,7 +280,7 @@ class Tour {
     if (phase === "finished") put(this.#words, make("h2", {}, "The lesson is done."), waysOnFrom(this.name, lesson.next));
     else put(this.#words, isExplained ? explanationOf(lesson, write) : screenOf(lesson, write, predict));
     this.#tell(activity === "waiting" && this.#run.isStarting && "Starting .NET in your browser…");
-    put(this.#foot, this.#footOf(lesson, activity));
+    put(this.#foot, footOf(lesson, { activity, isExplained: this.#isExplained }, this.#steering, this.#more));
     Object.assign(this.element.dataset, { phase: activity ?? phase, step: lesson.number });
     this.#explorer.disabled = !shots || !this.#stage.backend.frame?.play || isOfLessonProgram(this.#stage.backend.frame);
     // While the engine starts, the first picture has its buttons already, dimmed.
@@ -280,42 +292,6 @@ class Tour {
     this.highlight(lesson);
     if (hadFocus && !this.element.contains(document.activeElement)) this.#foot.querySelector("button")?.focus({ preventScroll: true });
     if (hadFocus && phase === "seen") this.#forward?.focus({ preventScroll: true });
-  }
-
-  /** @type {(lesson: Lesson, activity?: Activity) => unknown} */
-  #footOf(lesson, activity) {
-    const { phase, number, levels, goal, why, question } = lesson;
-    const level = levelOf(lesson);
-    const endsLevel = number === levels[level].last && level + 1 < levels.length && Boolean(goal || question || !why || this.#isExplained);
-    const isBusy = activity === "waiting";
-    /** @type {(label: string, work: () => Promise<unknown>, kind?: string) => Element} */
-    const forward = (label, work, kind = "") =>
-      button(label, () => this.#act(work), { "class": `forward ${kind}`, "aria-keyshortcuts": phase !== "goal" && "ArrowRight" });
-    const ways = {
-      waiting: () => button("Stop waiting", () => this.#run.stop(), { class: "patient" }),
-      running: () => undefined,
-      playing: () => forward("Skip to the result", () => this.#stage.show(this.#lesson)),
-      predict: () => forward("Just show me", () => this.#runStep()),
-      ready: () => forward("Run", () => this.#enter(), "primary"),
-      goal: () => forward("Show me", () => this.#runStep()),
-      missed: () => forward("Skip this step", () => this.#next()),
-      seen: () => forward(endsLevel ? "Next level" : "Next", () => this.#next(), "primary"),
-      finished: () => make("a", { href: "#" }, "All lessons"),
-    };
-    return [
-      make("div", { class: "buttons" },
-        button("Back", () => this.#act(() => this.#back()),
-          { "disabled": isBusy || (number === 1 && phase !== "finished" && !this.#isExplained), "aria-keyshortcuts": "ArrowLeft" }),
-        phase === "goal" && [
-          button("Undo", () => this.#undo(), { "disabled": Boolean(activity) || !goal?.canUndo, "aria-keyshortcuts": "u" }),
-          button("Hint", () => this.#hint(), { "disabled": Boolean(activity), "aria-keyshortcuts": "i" }),
-        ]),
-      make("div", { class: "buttons place" },
-        button(levels.length > 1 ? `Level ${level + 1}: ${levels[level].title} ▾` : `${lesson.title} ▾`,
-          () => openLevels(lesson, step => this.#act(() => this.#startAt(step))), { disabled: isBusy }),
-        dotsOf(lesson)),
-      make("div", { class: "buttons" }, ways[activity ?? phase](), this.#more),
-    ];
   }
 }
 

@@ -14,6 +14,7 @@ import { elementsOf } from "./output.js";
  * @property {string} step
  * @property {string} say
  * @property {{title: string, first: number, last: number}[]} levels By the numbers of their steps.
+ * @property {boolean} hasLevels If not, its intro is part of its first screen.
  * @property {Goal | null} goal
  * @property {string | null} code A file to show, and perhaps the words of a line to mark.
  * @property {boolean} followsSolution Whether the solution of the last goal has replaced other moves of the reader's.

@@ -20,6 +20,7 @@ internal static class LessonJson
         ["say"] = state.Show(state.Step.Say),
         ["levels"] = ArrayOf(state.Plan.Levels.Select(
             level => new JsonObject { ["title"] = level.Title, ["first"] = level.First, ["last"] = level.Last })),
+        ["hasLevels"] = state.Plan.HasLevels,
         ["goal"] = state.Step.Goal is { } goal ? GoalOf(state, goal) : null,
         ["followsSolution"] = state.FollowsSolution,
         ["showsFields"] = ShowsFields(state),
