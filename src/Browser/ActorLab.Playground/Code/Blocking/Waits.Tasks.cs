@@ -120,7 +120,9 @@ public static partial class Waits
         // The continuation is queued. Otherwise the program would go on inside the actor that completes the task.
         await task.WaitAsync(TimeSpan.FromMilliseconds(millis), cancellationToken)
             .ContinueWith(ended => ended.Exception, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
-        if (task.IsCompleted)
+
+        // A wait of no time has yielded too, so that a loop of them can end. Its answer is about the moment of its call.
+        if (task.IsCompleted && millis != 0)
         {
             return false;
         }
