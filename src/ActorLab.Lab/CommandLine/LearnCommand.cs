@@ -21,7 +21,7 @@ internal static class LearnCommand
     {
         var command = new Command(
             "learn",
-            "Take a guided lesson: predict, do, see, why. It starts a lab of its own, which ends with it.\n"
+            "Take a guided lesson: reach goals by hand. It starts a lab of its own, which ends with it.\n"
             + "Exit code 1 if a step of a lesson that plays by itself does not come true.");
         command.Arguments.Add(Which);
         command.Options.Add(Play);

@@ -111,7 +111,7 @@ const welcome = beginnings => make("div", { class: "welcome" },
 function catalogue(progress) {
   /** @param {Topic[]} topics */
   const cardsOf = topics => topics.map(topic => cardOf(topic, progress));
-  const lessons = shelf("entries", "Lessons", lessonRows(progress), "The course, in its order: predict, run, and read why.");
+  const lessons = shelf("entries", "Lessons", lessonRows(progress), "The course, in its order: reach a goal, and read why.");
   const locks = shelf("entries", "Locks over shared variables", modelRows(true), "You choose which process takes the next step.");
   const own = shelf("entries", "Write your own", [
     rowOf("#new", { name: "your Akka.NET program", summary: "Start from 20 lines, paste your own, or drop a project's folder or zip on the page." }),
