@@ -25,15 +25,15 @@ public sealed class FeaturedPuzzleTests
 
     [Fact]
     [Trait("Tier", "Weekly")]
-    public void Each_has_a_solution_that_is_no_shorter_than_that_of_the_one_before() => Assert.All(_gallery.Object("featured"), topic =>
+    public void Each_is_a_level_whose_solution_is_no_shorter_than_the_one_before() => Assert.All(_gallery.Object("featured"), topic =>
     {
         var lengths = topic.Value!.AsObject().Select(puzzle => SolutionOf(puzzle.Key).Count).ToList();
         Assert.DoesNotContain(0, lengths);
         Assert.Equal(lengths.Order(), lengths);
     });
 
-    private JsonArray SolutionOf(string mutant) => BuiltSite.Json($"puzzles/{AlgorithmOf(mutant.Split(':')[0])!["name"]}.json").AsArray()
-        .Single(puzzle => puzzle!.Text("name") == mutant)!.List("solution");
+    private JsonArray SolutionOf(string mutant) => BuiltSite.Json($"levels/{AlgorithmOf(mutant.Split(':')[0])!["name"]}.json")
+        .Object(mutant).Object("source").List("solution");
 
     private JsonNode? AlgorithmOf(string scenario) =>
         _gallery.List("algorithms").FirstOrDefault(algorithm => algorithm!["scenarios"].Texts("").Contains(scenario));

@@ -31,6 +31,8 @@ public sealed class GoalTests
 
     public static TheoryData<string> Names => LearningTests.Names;
 
+    public static TheoryData<string> Algorithms => SteeringTests.Algorithms();
+
     [Theory]
     [MemberData(nameof(Names))]
     [Trait("Tier", "CI")]
@@ -95,6 +97,26 @@ public sealed class GoalTests
         Pose(ChosenTwice.Replace("goal:", "again:", StringComparison.Ordinal));
         Move("model drop");
         Assert.Contains("does not put the new rule to the test", Send("ponder")["goal"]!.Text("deadEnd"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [MemberData(nameof(Algorithms))]
+    [Trait("Tier", "Weekly")]
+    public void Each_puzzle_is_reached_by_its_hints_and_not_by_doing_nothing(string algorithm)
+    {
+        foreach (var (name, file) in BuiltSite.Json($"levels/{algorithm}.json").AsObject())
+        {
+            var state = _page.Ask("lesson", ("command", "start"), ("source", file!["source"]!.DeepClone()));
+            Assert.True(Send("run").TextOrNull("phase") == "goal", $"{name} is not posed: {state}");
+            Assert.True(Move(LessonGoal.Wait).TextOrNull("phase") == "goal", $"Waiting solves {name}");
+            state = Send("undo");
+            foreach (var _ in file["source"]!.List("solution").Skip(1))
+            {
+                state = Move(Send("ponder")["goal"]!.Text("next"));
+            }
+
+            Assert.True(state.TextOrNull("phase") == "seen", $"{name}: {state}");
+        }
     }
 
     [Fact]

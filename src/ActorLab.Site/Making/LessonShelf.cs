@@ -27,8 +27,49 @@ internal static class LessonShelf
             ["steps"] = plan.Steps.Count,
             ["releasedSteps"] = JsonNode.Parse(File.ReadAllText(inputs.InRepository(ReleasedSteps)))![plan.Name]?.DeepClone(),
             ["levels"] = plan.Levels.ToJson(level => level.First),
+            ["levelTitles"] = plan.Levels.Select(level => level.Title).ToJson(),
         };
     });
+
+    /// <summary>Adds a file for each algorithm, which has its puzzles as lessons of one level, by their names.</summary>
+    /// <param name="site">Has the solved puzzles.</param>
+    /// <param name="algorithms">Those of the gallery.</param>
+    /// <param name="featured">By topic and mutant, the titles of the puzzles that are put forward.</param>
+    public static void AddPuzzles(StaticSite site, AlgorithmSet algorithms, JsonObject featured)
+    {
+        foreach (var name in algorithms.All.Select(algorithm => algorithm.Name))
+        {
+            site.Add($"levels/{name}.json", () =>
+            {
+                var levels = new JsonObject();
+                var puzzles = JsonNode.Parse(site.Read($"puzzles/{name}.json"))!.AsArray();
+                foreach (var puzzle in puzzles.Where(known => known!["solution"] is not null))
+                {
+                    var title = featured.Select(topic => topic.Value!.TextOrNull(puzzle!.Text("name"))).OfType<string>().FirstOrDefault();
+                    levels[puzzle!.Text("name")] = PuzzleFileOf(puzzle!.DeepClone(), title ?? $"Break {puzzle.Text("property")}");
+                }
+
+                return levels.ToJsonString();
+            });
+        }
+    }
+
+    private static JsonObject PuzzleFileOf(JsonNode puzzle, string title)
+    {
+        puzzle["title"] = title;
+        return new JsonObject
+        {
+            ["source"] = puzzle,
+            ["packs"] = RolePacks(),
+            ["first"] = FirstStateOf(PuzzleLevel.PlanOf(puzzle), null),
+        };
+    }
+
+    private static JsonArray RolePacks() => new("whole", "exhibits", "commands");
+
+    /// <summary>The state with which a page begins, while the first picture has to wait for the engine.</summary>
+    private static JsonObject FirstStateOf(LessonPlan plan, string? next) =>
+        LessonJson.Of(LessonState.Begin(plan, null) with { Shots = new ShotRange(0, 0) }, next);
 
     /// <summary>With its first state and picture, the page can show the first step while the engine loads.</summary>
     private static JsonObject FileOf(Inputs inputs, JsonObject source, JsonNode holders)
@@ -39,7 +80,7 @@ internal static class LessonShelf
         return new JsonObject
         {
             ["source"] = source,
-            ["packs"] = new JsonArray("whole", "exhibits", "commands"),
+            ["packs"] = RolePacks(),
             ["first"] = first,
             ["shot"] = first["shots"] is null ? null : Ask(new() { ["do"] = "lesson", ["command"] = "shot" }),
         };
@@ -56,7 +97,7 @@ internal static class LessonShelf
     {
         ["source"] = SourceOf(course, plan),
         ["packs"] = new JsonArray("akka"),
-        ["first"] = LessonJson.Of(LessonState.Begin(plan, null) with { Shots = new ShotRange(0, 0) }, course.After(plan)?.Name),
+        ["first"] = FirstStateOf(plan, course.After(plan)?.Name),
     };
 
     /// <summary>A spec records the first picture of the lesson that beginners start with, and checks that it is current.</summary>

@@ -11,7 +11,7 @@ internal static class Puzzles
     private const long MaxWorlds = 150_000;
 
     /// <summary>Raise it when this class writes something else.</summary>
-    private const int Version = 2;
+    private const int Version = 3;
 
     /// <summary>A JSON array, the easiest first. They are solved again only if the algorithms or the checker have changed.</summary>
     public static byte[] Solved(AlgorithmSet algorithms, Algorithm algorithm, BuildCache cache) =>
@@ -45,14 +45,16 @@ internal static class Puzzles
             checker.Target.Check(new CheckOptions { Threads = 1, MaxStates = MaxWorlds, Symmetry = setting.Symmetry, Recheck = 0 });
         puzzle["steered"] = steered.ToJson();
         puzzle["goal"] = GoalOf(mutant, result);
-        puzzle["property"] = BrokenIn(result) ?? mutant.Breaks[0];
+        puzzle["property"] = ViolatedIn(result)?.Name ?? mutant.Breaks[0];
         puzzle["solution"] = result.Counterexample is { } story ? checker.MovesOf(story).ToJson() : null;
         puzzle["loopsTo"] = result.Counterexample?.LoopsTo;
+        puzzle["rule"] = mutant.GivesUp;
+        puzzle["claim"] = ViolatedIn(result)?.Claim;
         return puzzle;
     }
 
-    private static string? BrokenIn(CheckResult result) =>
-        result.Verdicts.FirstOrDefault(verdict => verdict.Kind == VerdictKind.Violated)?.Property.Name;
+    private static Property? ViolatedIn(CheckResult result) =>
+        result.Verdicts.FirstOrDefault(verdict => verdict.Kind == VerdictKind.Violated)?.Property;
 
     private static string GoalOf(Mutant mutant, CheckResult result)
     {
@@ -61,7 +63,7 @@ internal static class Puzzles
             return $"Break {mutant.Breaks[0]}. It takes many steps.";
         }
 
-        var broken = BrokenIn(result) ?? "an assertion";
+        var broken = ViolatedIn(result)?.Name ?? "an assertion";
         var steps = Counted.Of(story.Steps.Count(step => !ReferenceEquals(step, StoryStep.Stutter)), "step");
         return story.LoopsTo is null
             ? $"Break {broken}. It can be done in {steps}."

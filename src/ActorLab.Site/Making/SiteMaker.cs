@@ -36,6 +36,7 @@ internal static class SiteMaker
         gallery["lessons"] = LessonShelf.Add(inputs, site, new Course(algorithms), gallery["holders"]!);
         gallery["paths"] = PathsOf(inputs, gallery.List("lessons"));
         gallery["featured"] = JsonNode.Parse(File.ReadAllText(inputs.InRepository("src/ActorLab.Site/Making/featured-puzzles.json")));
+        LessonShelf.AddPuzzles(site, algorithms, gallery.Object("featured"));
         new Readings(inputs.InRepository(".")).Add(site, gallery);
         ProtocolTable.Add(inputs, site);
         var examples = new ActorSources(inputs, site);

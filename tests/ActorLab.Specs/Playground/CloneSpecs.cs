@@ -36,7 +36,7 @@ public sealed class CloneSpecs
             var address = Regex.Match(line, @"http\S+").Value;
             await using var browser = await LiveBrowser.Start();
             var page = await browser.Open($"{address}#puzzle/paxos:makes-up-a-value");
-            await page.Shows("run-puzzle", "Break Nontriviality. It can be done in 7 steps.");
+            await page.Shows("[data-phase=goal] .screen", "Break Nontriviality.");
             await page.Visit("#raft");
             await page.Shows(".headline", "leads, 3 of 3 up");
             Assert.Empty(browser.Errors);

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ActorLab.Lab;
 using ActorLab.Specs.Live;
 using Microsoft.Playwright;
@@ -62,6 +63,22 @@ public sealed class LearningSpecs
     [Trait("Tier", "Weekly")]
     public Task Every_goal_is_reached_by_clicks_and_every_lesson_runs_to_its_end() =>
         TakeAll(AlgorithmIndex.Course.All.Select(plan => plan.Name));
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task Every_puzzle_that_is_a_last_level_is_solved_by_clicks()
+    {
+        await using var site = await ServedSite.Start();
+        var topics = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(ServedSite.Folder, "gallery.json")))!["featured"]!.AsObject();
+        foreach (var name in topics.SelectMany(topic => topic.Value!.AsObject()).Select(puzzle => puzzle.Key).Distinct())
+        {
+            var page = await site.Open($"#puzzle/{name}");
+            await page.TourUntil();
+            await page.CloseAsync();
+        }
+
+        Assert.Empty(site.Errors);
+    }
 
     private static async Task TakeAll(IEnumerable<string> lessons)
     {

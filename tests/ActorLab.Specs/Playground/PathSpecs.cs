@@ -41,29 +41,30 @@ public sealed class PathSpecs
         await using var site = await ServedSite.Start();
         var page = await site.Open("#puzzles/logical-clocks");
         await page.ClickAsync(".featured a");
-        await page.Shows("run-puzzle h2", "Get two nodes into the critical section");
+        await page.Shows("[data-phase=goal] .screen h2", "Get two nodes into the critical section");
+        await page.IsLegible();
+        await page.IsAccessible();
         Assert.DoesNotMatch("trusts.its.queue|later message", $"{page.Url} {await page.TitleAsync()} {await page.InnerTextAsync("body")}");
-        await page.Press("Which rule is missing?");
-        await page.Shows(".about", "later message");
+        await page.Press("Hint");
+        await page.Shows(".lesson > [role=alert]", "later message");
         await page.Press("Show me");
-        await page.Shows("run-puzzle", "Shown:");
-        await page.ReloadAsync();
-        await page.Shows("run-puzzle", "Shown:");
-        await page.ClickAsync("topic-tabs a:text-is('Learn')");
+        await page.Shows(".screen", "That is one way");
         await page.ClickAsync(".lesson .place button:enabled");
-        await page.Shows(".levels a", "Get two nodes into the critical section");
+        await page.Shows(".levels [aria-current]", "Get two nodes into the critical section");
         await page.ClickAsync("dialog a:text-is('More puzzles')");
         Assert.DoesNotContain("Solved", await page.InnerTextAsync(".featured"), StringComparison.Ordinal);
 
         await page.ClickAsync(".featured a");
+        await page.Press("Next");
+        await page.Press("Try the same attack with the rule in place");
+        await page.HasOpened("lamport");
+        await page.GoBackAsync();
         for (var step = 0; step < 2; step++)
         {
-            await page.Shows("run-puzzle button", "Hint");
-            await page.ClickAsync("run-offers button:has-text('enters the critical section')");
-            await page.Shows(".clock", $"step {step + 1}");
+            await page.ClickAsync("[data-phase=goal] actor-stage button[data-move]");
         }
 
-        await page.Shows("run-puzzle", "Solved:");
+        await page.Shows(".screen", "Goal reached");
         await page.Visit("#puzzles/logical-clocks");
         await page.ReloadAsync();
         await page.Shows(".featured li:first-child", "Solved");

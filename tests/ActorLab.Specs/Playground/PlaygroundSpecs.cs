@@ -128,18 +128,10 @@ public sealed class PlaygroundSpecs
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open("#puzzle/paxos:makes-up-a-value");
-        await page.Shows("run-puzzle", "Break Nontriviality. It can be done in 7 steps.");
-        await page.Press("Can it still break?");
-        await page.Shows(".answer", "Nontriviality can break, in 7 steps.");
-        for (var step = 1; step <= 7; step++)
-        {
-            await page.Press("Hint");
-            await page.Shows(".hinted:focus");
-            await page.Keyboard.PressAsync("Enter");
-            await page.Shows(".clock", $"step {step}");
-        }
-
-        await page.Shows("run-puzzle", "There is no shorter way");
+        await page.TourUntil(".lesson[data-phase=seen]");
+        await page.ClickAsync(".lesson .more > button");
+        await page.Press("Explore from here");
+        await page.Shows("run-player .clock", "step 7");
         await page.Press("Share");
         var schedule = await page.Save("Save the steps as a file");
         var folder = LabProcess.NewFolder();

@@ -6,7 +6,7 @@ namespace ActorLab.Specs.Playground;
 /// <summary>What a reader does in a lesson of the playground.</summary>
 internal static class TourSteps
 {
-    private const int MaxMoves = 30;
+    private const int MaxMoves = 100;
     private const string AtRest = ".lesson[data-phase]:not([data-phase=waiting], [data-phase=playing])";
     private const string Status = ".lesson > [role=alert]";
 

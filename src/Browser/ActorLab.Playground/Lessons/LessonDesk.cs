@@ -36,7 +36,9 @@ internal sealed class LessonDesk(Func<LessonPlan, JsonNode, BrowserLessonHost> h
     private LessonState Start(JsonNode source, int step)
     {
         var name = source.Text("name");
-        var plan = LessonFile.Parse(name, source.Text("text"), $"The lesson {name}");
+        var plan = source["solution"] is null
+            ? LessonFile.Parse(name, source.Text("text"), $"The lesson {name}")
+            : PuzzleLevel.PlanOf(source);
         _host = hostOf(plan, source);
         _session = new LessonSession(_host, _host, _host);
         _next = source.TextOrNull("next");

@@ -15,8 +15,6 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
     /// <summary>The checker's own search for a violation, which takes a browser about a second.</summary>
     private const int MaxWorlds = 4_000;
 
-    private const string Broken = " is broken";
-
     private readonly LessonGoal _goal = step.Goal!;
     private readonly Moment _start = walk.Run.Now;
 
@@ -28,6 +26,8 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
     private SteeredRun Run => walk.Run;
 
     public bool IsAtStart => Run.Now == _start;
+
+    public static string LineOf(string move) => $"model move {ShellWord.Of(move)}";
 
     public static bool IsTorn(StoryStep step) => step.Torn is not null || step.Boots.Any(boot => boot.Torn is not null);
 
@@ -48,8 +48,6 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
         return AskChecker(state) ?? Search(state);
     }
 
-    private static string LineOf(string move) => $"model move {ShellWord.Of(move)}";
-
     private GoalOutlook DeadEnd(string reason) =>
         new(null, _goal.IsRetry ? "This way does not put the new rule to the test." : $"The goal is out of reach from here. {reason}");
 
@@ -66,7 +64,7 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
     {
         var wanted = step.Checks.SelectMany(check => check.See).ToList();
         var property = Run.Checker.Target.Properties.OfType<Property.Always>()
-            .FirstOrDefault(known => wanted.Exists(pattern => pattern.StartsWith(known.Name + Broken, StringComparison.Ordinal)));
+            .FirstOrDefault(known => wanted.Exists(pattern => pattern.StartsWith(ModelWords.Broken(known.Name), StringComparison.Ordinal)));
         if (property is null || Run.Now.Scene.Ending is not null)
         {
             return null;
@@ -78,7 +76,7 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
             return DeadEnd($"In none of the states that can follow is {property.Name} broken.");
         }
 
-        var isWholeGoal = wanted is [var only] && only == property.Name + Broken && _goal.Got.IsEmpty;
+        var isWholeGoal = wanted is [var only] && only == ModelWords.Broken(property.Name) && _goal.Got.IsEmpty;
         return isWholeGoal && answer.Way is [var move, ..] && Allowed(state.Values).Any(offer => offer.Move == move)
             ? new GoalOutlook(LineOf(move))
             : null;

@@ -20,6 +20,7 @@ internal static class ModelSyntax
             Parameter.Flag("lossy", "any number of messages may be lost"),
             Parameter.Flag("fifo", "the messages of one link arrive in order"),
             Parameter.Flag("one-copy", "keep only one copy of a message in flight"),
+            Parameter.Flag("as-caught", "use the parameters and faults with which the checker catches this mutant"),
             Parameter.Flag("quick-local", "a message within a node arrives at once"),
         ]);
 
@@ -70,6 +71,17 @@ internal static class ModelSyntax
     public static Setup SetupOf(AlgorithmSet algorithms, CommandContext c)
     {
         var family = CheckFamily.Find(algorithms, c.Text("name"));
+        if (c.Flag("as-caught"))
+        {
+            var setting = algorithms.Mutants.FirstOrDefault(mutant => mutant.Family.Name == family.Name)?.Check
+                ?? throw new BadInput($"{family.Name} is not a mutant that the checker catches, so leave out --as-caught.");
+            return new Setup(family.Name, true, setting.Values.ToDictionary())
+            {
+                Properties = [.. PatternsIn(c, "property")],
+                World = setting.World,
+            };
+        }
+
         return new Setup(family.Name, true, Setup.ValuesOf(family.Name, family.Parameters, c.TextOrNull("set")?.Split(',') ?? []))
         {
             Properties = [.. PatternsIn(c, "property")],

@@ -126,7 +126,7 @@ internal sealed class ModelWalk
 
     private Offer Find(string pattern, CommandContext c)
     {
-        if (Offers().Find(offer => Matches(pattern, offer.Text)).Offer is { } found)
+        if (Offers().Find(offer => offer.Offer.Move == pattern || Matches(pattern, offer.Text)).Offer is { } found)
         {
             return found;
         }

@@ -6,6 +6,9 @@ internal static class ModelWords
     public static string Of(ToldTurn turn) =>
         turn.What + (turn.Why == "" ? "" : $" → {turn.Why}") + (turn.Sends == "" ? "" : $"; sends {turn.Sends}");
 
+    /// <summary>How the line of a violated property begins.</summary>
+    public static string Broken(string property) => $"{property} is broken";
+
     /// <summary>What can happen next, in the order of <see cref="SteeredRun.Offers"/>. Each sentence is followed by the move.</summary>
     public static List<string> OfOffers(SteeredRun run) => run.Now.Number == 0
         ? StepWords.OfStarts(run.Offers.Select(offer => offer.Step.Value))
@@ -52,7 +55,7 @@ internal static class ModelWords
     {
         foreach (var standing in run.Now.Scene.Standings.Value.Where(standing => standing.Holds == false))
         {
-            output.Line($"{standing.Name} is broken: {standing.Sentence}", Tone.Bad);
+            output.Line($"{Broken(standing.Name)}: {standing.Sentence}", Tone.Bad);
         }
     }
 

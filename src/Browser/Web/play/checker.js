@@ -70,12 +70,12 @@ export class RunChecker extends HTMLElement {
     const answer = await this.ask(question);
     if (!answer) return;
     put(this.answer, make("b", { class: answer.holds === undefined ? "warn" : answer.holds ? "good" : "bad" }, answer.sentence), " ",
-      answer.way.length > 0 && button("Play it", () => this.playWay(answer.way), { class: "primary" }),
+      answer.way.length > 0 && button("Play it", () => this.#playWay(answer.way), { class: "primary" }),
       answer.values.map(value => button(`The way to ${value}`, () => this.askAndShow({ value }))));
   }
 
   /** Lets the simulator try one seed after the other. */
-  async huntSeeds() {
+  async #huntSeeds() {
     const setup = this.#backend.saved?.setup;
     /** @type {{seed?: number, sentence: string} | undefined} */
     const found = await this.#search("The simulator tries seeds", { do: "hunt" });
@@ -86,8 +86,7 @@ export class RunChecker extends HTMLElement {
   }
 
   /** @param {string[]} moves From the moment that is shown. They become a branch. */
-  async playWay(moves) {
-    this.dispatchEvent(new CustomEvent("solution"));
+  async #playWay(moves) {
     if (await this.#backend.tryTo({ do: "add", moves }, SECONDS_TO_ADD)) this.#backend.playback.play(true);
   }
 
@@ -98,7 +97,7 @@ export class RunChecker extends HTMLElement {
     if (!steered) {
       return [
         button("Take over from here", () => raise("take-over"), { title: "Choose the next steps yourself, or ask the checker" }),
-        !file && (users === "busy" || faults === "mutant") && button("Try many seeds", () => this.huntSeeds()),
+        !file && (users === "busy" || faults === "mutant") && button("Try many seeds", () => this.#huntSeeds()),
       ];
     }
     return [

@@ -62,7 +62,6 @@ export class RunCode extends CodePanel {
       if (compiled?.task) backend.engine.packs.add("exhibits");
       const saved = this.#runAmong(await backend.useCode(compiled));
       this.running = edits;
-      if (compiled) backend.puzzle = undefined;
       if (!await backend.open(checks ? { setup: { ...saved.setup, steered: true, file: undefined, origin: undefined } } : saved)) return false;
       if (!this.runsWhatIsShown) {
         put(this.status, "It was changed while it compiled. Press Run again.");

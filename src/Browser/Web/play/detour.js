@@ -7,11 +7,11 @@ export class LessonDetour extends HTMLElement {
     this.hidden = true;
   }
 
-  /** @param {{name: string} | undefined} lesson */
+  /** @param {{address: string} | undefined} lesson */
   show(lesson) {
     this.hidden = !lesson;
     put(this, lesson && [
-      make("a", { href: `#lesson/${lesson.name}` }, "← Back to the lesson"), make("span", {}, "Nothing that you do here changes the lesson."),
+      make("a", { href: lesson.address }, "← Back to the lesson"), make("span", {}, "Nothing that you do here changes the lesson."),
     ]);
   }
 }

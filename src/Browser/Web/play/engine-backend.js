@@ -20,8 +20,6 @@ export class EngineBackend extends Backend {
   about;
   /** @type {import("./types.js").Compiled | undefined} The reader's code, if that is what runs. */
   compiled;
-  /** @type {import("./types.js").Puzzle | undefined} */
-  puzzle;
   /** @type {Listeners<boolean>} */
   busy = new Listeners();
   /** @type {Listeners<Lost>} Told when the worker has crashed, or has taken too long. */
@@ -196,8 +194,7 @@ export class EngineBackend extends Backend {
 
   async diagram() {
     this.pause();
-    const { text } = await this.ask({ do: "draw" }, SECONDS_TO_DRAW);
-    return this.puzzle ? text.replace(this.puzzle.name, "Puzzle") : text; // Its title would name the missing rule.
+    return (await this.ask({ do: "draw" }, SECONDS_TO_DRAW)).text;
   }
 
   async diagramPage() {

@@ -31,9 +31,9 @@ export class RunHistory {
   }
 
   #keep() {
-    const { saved, puzzle } = [...this.#backends].find(backend => backend.saved) ?? {};
+    const { saved } = [...this.#backends].find(backend => backend.saved) ?? {};
     try {
-      if (saved) sessionStorage.setItem(this.#current, JSON.stringify({ saved, puzzle: puzzle?.name }));
+      if (saved) sessionStorage.setItem(this.#current, JSON.stringify({ saved }));
     } catch (error) {
       console.debug("The browser does not keep this run.", error);
     }

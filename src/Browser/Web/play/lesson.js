@@ -1,10 +1,10 @@
-// A lesson as levels: one thought or goal above the stage. It stays open while the reader explores, until another lesson is opened.
+// A lesson as levels: one thought or goal above the stage.
 import { button, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { WAIT } from "../run/goal-controls.js";
 import { LessonStage } from "../run/lesson-stage.js";
 import { moreMenu } from "../run/more.js";
-import { pointAt, spotlight } from "../run/spotlight.js";
+import { spotlight } from "../run/spotlight.js";
 import { Stopped } from "./engine.js";
 import { LessonCode } from "./lesson-code.js";
 import { LessonEvidence } from "./lesson-evidence.js";
@@ -13,10 +13,6 @@ import { isOfLessonProgram, LessonProgram } from "./lesson-program.js";
 import { LessonRun } from "./lesson-run.js";
 import { explanationOf, screenOf, writerFor } from "./lesson-screen.js";
 import { addressOf } from "./links.js";
-import { waysOnFrom } from "./onward.js";
-import { stepIn } from "./paths.js";
-import { keepProgress, readProgress } from "./progress.js";
-import { index, loadJson } from "./site.js";
 
 /** @typedef {import("../run/lesson-view.js").Lesson} Lesson */
 /** @typedef {import("./lesson-foot.js").Activity} Activity */
@@ -24,7 +20,7 @@ import { index, loadJson } from "./site.js";
 /** A step that runs by itself first leaves this much time to read. */
 const READING_MS_PER_LETTER = 25;
 
-class Tour {
+export class Tour {
   element = make("section", { "class": "lesson level", "aria-label": "Lesson" });
   #words = make("div", { "class": "screen", "aria-live": "polite" });
   #status = make("p", { role: "alert" });
@@ -36,6 +32,8 @@ class Tour {
   /** A step that only shows something has two screens. Whether the second is shown. */
   #isExplained = false;
   #hasHinted = false;
+  /** Whether the reader has chosen a move towards this goal that no hint had marked. */
+  #isOwnWork = false;
   /** Counts the reader's actions. One that has been overtaken draws nothing more. */
   #actions = 0;
   /** @type {import("./lesson-foot.js").Steering} */
@@ -45,7 +43,7 @@ class Tour {
     enter: () => this.#act(() => this.#enter()),
     run: () => this.#act(() => this.#runStep()),
     skipFilm: () => this.#act(() => this.#stage.show(this.#lesson)),
-    startAt: step => this.#act(() => this.#startAt(step)),
+    openLevels: () => this.place.openLevels(this.#lesson, step => this.#act(() => this.#startAt(step))),
     undo: () => this.#undo(),
     hint: () => this.#hint(),
     stop: () => this.#run.stop(),
@@ -56,9 +54,12 @@ class Tour {
   #run;
   #stage;
 
-  /** @param {import("./lesson-run.js").LessonFile} file */
-  constructor(file) {
-    this.name = file.first.name;
+  /**
+   * @param {import("./lesson-run.js").LessonFile} file
+   * @param {import("./lesson-place.js").Place} place
+   */
+  constructor(file, place) {
+    this.place = place;
     this.#run = new LessonRun(file);
     this.#run.onProgress = text => this.#tell(this.#run.isStarting ? undefined : text.includes(" so far") && text);
     this.#stage = new LessonStage(number => this.#run.shotAt(number));
@@ -70,12 +71,16 @@ class Tour {
     this.#program = new LessonProgram(this.#stage.backend);
     view.centre.prepend(this.#program.element);
     this.#more = moreMenu(again, view.state.opener, this.#evidence.opener, this.#explorer,
-      button("Start over", () => this.#steering.startAt(1)), source);
+      button("Start over", () => this.begin(1)), source);
     put(this.element, this.#words, this.#status, view, this.#foot);
     // The second half of a double click on "Next" would give away the next question.
     this.#foot.addEventListener("click", event => {
       if (event.detail > 1 && ["predict", "goal"].includes(this.#lesson.phase) && event.target === this.#forward) event.stopPropagation();
     }, { capture: true });
+  }
+
+  get isFinished() {
+    return this.#lesson.phase === "finished";
   }
 
   get #lesson() {
@@ -88,7 +93,7 @@ class Tour {
 
   /** @param {number} [level] From 1. Without it, the reader returns to the step of an earlier visit. */
   begin(level) {
-    const step = this.#run.latest.levels[(level ?? 0) - 1]?.first ?? stepIn(this.name, readProgress());
+    const step = this.#run.latest.levels[(level ?? 0) - 1]?.first ?? this.place.lastStep();
     return this.#act(() => step === 1 && this.#actions === 1 ? this.#enter() : this.#startAt(step));
   }
 
@@ -142,6 +147,7 @@ class Tour {
     const { phase, goal, say, shots } = this.#lesson;
     this.#isExplained = false;
     this.#hasHinted = false;
+    this.#isOwnWork = false;
     this.#stage.backend.palettes = [];
     this.#draw(this.#lesson, "waiting");
     if (!goal || phase !== "ready" || shots?.to === 0) await this.#stage.show(this.#lesson);
@@ -178,9 +184,11 @@ class Tour {
   async #move(line, code) {
     const before = this.#lesson;
     if (this.element.dataset.phase !== "goal") return;
+    this.#isOwnWork ||= !this.#status.classList.contains("marked");
     const hasMoved = await this.#act(async () => {
       this.#draw(before, "waiting");
       await this.#run.ask({ command: "move", line, code });
+      this.#keep();
       this.#draw(before, "playing");
       if (this.#lesson.phase !== "goal") this.#stage.backend.palettes = [];
       await this.#stage.show(this.#lesson, { from: before.shots?.to, isBrisk: true });
@@ -253,12 +261,7 @@ class Tour {
   }
 
   #keep() {
-    const { phase, number } = this.#run.latest;
-    keepProgress(progress => {
-      const kept = progress.lessons[this.name] ?? { answers: [] };
-      progress.lessons[this.name] = { ...kept, step: phase === "finished" ? 1 : number, isFinished: phase === "finished" || kept.isFinished };
-      progress.lastLesson = this.name;
-    });
+    this.place.keep(this.#run.latest, this.#isOwnWork);
   }
 
   /** Opens the moment that is shown as a run of its own, which leads back here. */
@@ -266,7 +269,7 @@ class Tour {
     const { backend, view } = this.#stage;
     backend.pause();
     const address = await addressOf({ saved: backend.frame?.play?.saved, hidesFigure: Boolean(view.state.hidden) });
-    history.pushState({ lesson: { name: this.name } }, "", address);
+    history.pushState({ lesson: { address: this.place.address } }, "", address);
     dispatchEvent(new HashChangeEvent("hashchange"));
   }
 
@@ -277,10 +280,10 @@ class Tour {
     const write = writerFor(this.#stage.backend);
     const isExplained = phase === "seen" && Boolean(goal || question || this.#isExplained);
     const predict = !activity && phase === "predict" ? (/** @type {number} */ choice) => this.#act(() => this.#runStep(choice)) : undefined;
-    if (phase === "finished") put(this.#words, make("h2", {}, "The lesson is done."), waysOnFrom(this.name, lesson.next));
+    if (phase === "finished") put(this.#words, this.place.endOf(lesson));
     else put(this.#words, isExplained ? explanationOf(lesson, write) : screenOf(lesson, write, predict));
     this.#tell(activity === "waiting" && this.#run.isStarting && "Starting .NET in your browser…");
-    put(this.#foot, footOf(lesson, { activity, isExplained: this.#isExplained }, this.#steering, this.#more));
+    put(this.#foot, footOf(lesson, { activity, isExplained: this.#isExplained, label: this.place.labelOf(lesson) }, this.#steering, this.#more));
     Object.assign(this.element.dataset, { phase: activity ?? phase, step: lesson.number });
     this.#explorer.disabled = !shots || !this.#stage.backend.frame?.play || isOfLessonProgram(this.#stage.backend.frame);
     // While the engine starts, the first picture has its buttons already, dimmed.
@@ -293,40 +296,4 @@ class Tour {
     if (hadFocus && !this.element.contains(document.activeElement)) this.#foot.querySelector("button")?.focus({ preventScroll: true });
     if (hadFocus && phase === "seen") this.#forward?.focus({ preventScroll: true });
   }
-}
-
-/** Without its styles a lesson is still usable, so a failure ends the wait too. */
-const styled = new Promise(resolve =>
-  document.head.append(make("link", { rel: "stylesheet", href: "play/lesson-panes.css", load: resolve, error: resolve })));
-
-/** @type {Tour | undefined} */
-let tour;
-
-/**
- * @param {Element} room
- * @param {string[]} address The lesson's name, and perhaps the number of a level.
- * @param {AbortSignal} left Aborted when the reader goes elsewhere.
- */
-export async function openLesson(room, [name = "", level], left) {
-  if (!index.lessons.some(known => known.name === name)) throw new Error(`The playground has no lesson called “${name.slice(0, 60)}”.`);
-  /** @type {import("./lesson-run.js").LessonFile} */
-  const file = await loadJson(`lessons/${name}.json`);
-  await styled;
-  if (left.aborted) return;
-  const isNew = tour?.name !== name;
-  if (!tour || isNew) {
-    tour?.close();
-    tour = new Tour(file);
-  }
-  if (isNew || level) tour.begin(Number(level) || undefined);
-  if (level) history.replaceState(history.state, "", `#lesson/${name}`); // A reload returns to the reader's step.
-  const { element } = tour;
-  left.addEventListener("abort", () => {
-    element.remove();
-    spotlight([]);
-    pointAt([]);
-  });
-  document.title = `${file.first.title} · ActorLab playground`;
-  room.append(element);
-  tour.highlight();
 }

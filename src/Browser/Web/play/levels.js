@@ -3,6 +3,7 @@ import { closingButton, openSheet } from "../base/dialogs.js";
 import { make } from "../base/dom.js";
 import { stepIn } from "./paths.js";
 import { readProgress } from "./progress.js";
+import { index } from "./site.js";
 import { allTopics, lessonOfPuzzles, puzzleAddress, puzzleLevelsOf, puzzleTitle } from "./topics.js";
 
 /** @typedef {import("../run/lesson-view.js").Lesson} Lesson */
@@ -18,18 +19,26 @@ export function dotsOf(lesson) {
     Array.from({ length: count }, (_, dot) => make("i", { class: dot < place && "full" })));
 }
 
-/** @type {(lesson: Lesson, start: (step: number) => unknown) => void} */
-export function openLevels(lesson, start) {
-  const { name, title, intro, levels } = lesson;
+/**
+ * @param {string} name Of a lesson of the course.
+ * @param {number} current The open level, from 0.
+ * @param {(level: number) => unknown} start Opens one that is no puzzle.
+ * @param {string} [intro]
+ */
+export function openLevels(name, current, start, intro) {
+  const { title = name, steps = 0, levels = [], levelTitles = [] } = index.lessons.find(known => known.name === name) ?? {};
   const progress = readProgress();
   const reached = progress.lessons[name]?.isFinished ? Infinity : stepIn(name, progress);
   const topic = allTopics().find(known => lessonOfPuzzles(known) === name);
+  /** @param {number} level */
+  const currentIf = level => ({ "aria-current": level === current && "step" });
   /** @param {boolean} isDone */
   const markOf = isDone => isDone && make("span", { class: "good" }, " ✓");
-  openSheet(title, make("p", {}, intro), make("ol", { class: "levels" },
-    levels.map((level, place) => make("li", {},
-      closingButton(level.title, () => start(level.first), { "aria-current": place === levelOf(lesson) && "step" }), markOf(level.last < reached))),
-    puzzleLevelsOf(name).map(puzzle => make("li", {},
-      make("a", { href: puzzleAddress(puzzle) }, puzzleTitle(puzzle)), markOf(progress.puzzles.includes(puzzle))))),
+  openSheet(title, intro && make("p", {}, intro), make("ol", { class: "levels" },
+    levelTitles.map((text, level) => make("li", {},
+      closingButton(text, () => start(level), currentIf(level)), markOf((levels[level + 1] ?? steps + 1) <= reached))),
+    puzzleLevelsOf(name).map((puzzle, place) => make("li", {},
+      closingButton(puzzleTitle(puzzle), () => location.assign(puzzleAddress(puzzle)), currentIf(levels.length + place)),
+      markOf(progress.puzzles.includes(puzzle))))),
   topic && make("p", {}, make("a", { href: `#puzzles/${topic.name}` }, "More puzzles")));
 }

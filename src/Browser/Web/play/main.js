@@ -9,9 +9,9 @@ import { RunHistory } from "./history.js";
 import { freeName, linkOfDropped } from "./kept-code.js";
 import { readLink } from "./links.js";
 import { RunPlayer } from "./player.js";
-import { AKKA, loadIndex } from "./site.js";
+import { AKKA, loadIndex, puzzleOf } from "./site.js";
 import { TopicTabs } from "./tabs.js";
-import { hashOf, puzzleTitle, testsForRun } from "./topics.js";
+import { hashOf, testsForRun } from "./topics.js";
 
 const TITLE = "ActorLab playground";
 
@@ -50,7 +50,7 @@ class Playground {
       return notice.tell(error);
     }
     backend.frames.add(({ about }) => {
-      if (about) document.title = `${backend.puzzle ? puzzleTitle(backend.puzzle.name) : backend.saved?.setup.name} · ${TITLE}`;
+      if (about) document.title = `${backend.saved?.setup.name} · ${TITLE}`;
     });
     // A page is built only after the browser has tried to restore its place, so the place is kept when a link is followed.
     this.#page.addEventListener("click", () => history.replaceState({ ...history.state, scrollY }, ""));
@@ -98,6 +98,7 @@ class Playground {
       }
       if (hash.length > 1 && hash !== `#${CATALOGUE}`) {
         const link = dropped ?? (kept && hash === "#file" ? {} : await readLink(hash.slice(1)));
+        if (await this.#openPuzzle(link, left)) return;
         if (left.aborted || await this.#openRun({ ...link, ...kept }, Boolean(kept), left)) return;
       }
     } catch (error) {
@@ -109,12 +110,27 @@ class Playground {
   /** @type {(address: string[], left: AbortSignal) => Promise<void>} */
   async #openLesson(address, left) {
     const [name = ""] = address;
-    const { openLesson } = await import("./lesson.js");
+    const { openLesson } = await import("./classroom.js");
     if (left.aborted) return;
     this.#show(this.#lesson);
     this.#tabs.lesson = name;
     this.#tabs.show("Learn", [topic => topic.lessons?.includes(name)]);
     await openLesson(this.#lesson, address, left);
+  }
+
+  /**
+   * A puzzle that has no known solution opens as a run, and so does a link that brings somebody's steps.
+   * @type {(link: import("./types.js").Link, left: AbortSignal) => Promise<boolean>}
+   */
+  async #openPuzzle(link, left) {
+    const puzzle = await puzzleOf(link.puzzle);
+    if (!puzzle?.solution || link.edits || link.saved?.branches?.some(moves => moves.length > 1)) return false;
+    const { openPuzzle } = await import("./classroom.js");
+    if (left.aborted) return true;
+    this.#show(this.#lesson);
+    this.#tabs.show("Learn", testsForRun(puzzle.name));
+    await openPuzzle(this.#lesson, puzzle, left);
+    return true;
   }
 
   /** @type {(page: import("./types.js").Page) => void} */
@@ -146,7 +162,7 @@ class Playground {
     }
     const showsFigure = isShared || this.#isEmbedded ? !link.hidesFigure : undefined;
     this.#show(this.#player);
-    this.#tabs.show(link.puzzle ? "Learn" : "Explore", tests, this.#player.codeOpener);
+    this.#tabs.show("Explore", tests, this.#player.codeOpener);
     return this.#player.open(link, { codeKey: link.edits && hashOf(location.hash), resumes, showsFigure });
   }
 

@@ -11,8 +11,7 @@ import { RunCode } from "./code.js";
 import { ConsolePanel } from "./console-panel.js";
 import { Stopped } from "./engine.js";
 import { EngineBackend } from "./engine-backend.js";
-import { RunPuzzle } from "./puzzle.js";
-import { algorithmOf, isFirstRun, puzzleOf } from "./site.js";
+import { algorithmOf, isFirstRun } from "./site.js";
 import { allTopics, suggestionAfter } from "./topics.js";
 import { Valency } from "./valency.js";
 import { RunVariants } from "./variants.js";
@@ -51,14 +50,13 @@ export class RunPlayer extends HTMLElement {
   #code = new RunCode(this.backend, this.#checker);
   /** A page may move this too. */
   codeOpener = this.#code.opener;
-  #puzzle = new RunPuzzle(this.backend, this.#checker, this.#view.offers);
   #valency = new Valency(this.backend, this.#view.state);
   #settings = button("Settings", () =>
     import("./settings.js").then(({ openSettings }) => openSettings(this.backend), error => this.notice.tell(error)), { "aria-keyshortcuts": "s" });
   #spec = button("Save as spec", () =>
     import("./spec.js").then(({ openSpecOfRoles }) => openSpecOfRoles(this.backend, this.#code), error => this.notice.tell(error)));
   #runTools = make("div", { class: "stack" });
-  #console = new ConsolePanel(this.#view.side, this.backend, () => Boolean(this.backend.frame?.play?.offers ?? this.backend.puzzle));
+  #console = new ConsolePanel(this.#view.side, this.backend, () => Boolean(this.backend.frame?.play?.offers));
   #suggestion = make("span");
   #how = make("p", { class: "hint" });
   #ending = make("span", { class: "ending" });
@@ -75,7 +73,7 @@ export class RunPlayer extends HTMLElement {
     put(this.#runTools, this.#variants.names, this.#settings, make("label", {}, "Speed ", transport.speed), cluster.grouping, cluster.fieldsOpener,
       state.opener, diagramOpener, this.#spec);
     put(this.bar, make("div", { class: "buttons" }, this.#code.opener, moreMenu(share, this.#runTools, helpButton(...HELP))));
-    side.prepend(this.#puzzle, this.#checker);
+    side.prepend(this.#checker);
     verdict.append(this.#code.whose);
     console.head.append(promptOf(backend));
     cluster.actions.append(this.#variants, this.#console.opener);
@@ -91,7 +89,6 @@ export class RunPlayer extends HTMLElement {
       state.want(false);
       this.#code.showSourceOf(type);
     });
-    onEvent(this.#puzzle, "reveal", () => this.#describe());
     onEvent(this.#checker, "take-over", () => this.#takeOver());
     onEvent(this.#checker, "valency", () => {
       state.figures.wanted = "";
@@ -115,7 +112,7 @@ export class RunPlayer extends HTMLElement {
   }
 
   /** @type {(link: import("./types.js").Link, visit?: Visit) => Promise<boolean>} Resolves to whether there is something to see. */
-  async open({ saved, folder = folderOf(saved?.setup.name ?? ""), edits, puzzle, shows, showsCode, valency }, { codeKey, resumes, showsFigure } = {}) {
+  async open({ saved, folder = folderOf(saved?.setup.name ?? ""), edits, shows, showsCode, valency }, { codeKey, resumes, showsFigure } = {}) {
     const visit = this.#visits;
     const work = new Work(folder, this.notice, codeKey, edits);
     const needsCompiler = Boolean(edits) || folder.kind === "own" || folder.kind === "exercise";
@@ -127,9 +124,8 @@ export class RunPlayer extends HTMLElement {
     this.#setPhase(needsCompiler ? "editing" : "loading");
     const isFromTextbook = folder.kind === "model" && !allTopics().some(topic => topic.opens === folder.name);
     const codeShown = this.#code.show(editsCode || (isFromTextbook && isWide.matches));
-    const [posed] = await Promise.all([puzzleOf(puzzle), needsCompiler && codeShown]);
+    if (needsCompiler) await codeShown;
     if (visit !== this.#visits) return false;
-    this.#puzzle.pose(posed, !resumes && Boolean(saved?.branches?.some(moves => moves.length > 1)));
     if (needsCompiler) {
       if (edits) this.notice.tell("This link carries code. Read it: it runs only when you press Run.");
       else if (!work.isChanged && folder.kind === "own") await this.#code.run();
@@ -152,7 +148,7 @@ export class RunPlayer extends HTMLElement {
   #show({ about, play }) {
     const isSteered = play?.saved.setup.steered;
     const ending = play?.ending ?? (!isSteered && play?.nextDue === undefined && !play?.nextCommand ? IDLE : "");
-    const next = ending && !this.backend.puzzle ? suggestionAfter(play?.saved.setup.name ?? "") : undefined;
+    const next = ending ? suggestionAfter(play?.saved.setup.name ?? "") : undefined;
     say(this.#ending, ending);
     update(this.#suggestion, next, () => next && make("a", { href: next.href }, next.text));
     if (!about) return;
@@ -162,18 +158,16 @@ export class RunPlayer extends HTMLElement {
     put(this.#how, about.hasRoles && (isSteered ? HOW_TO_STEER : HOW_TO_WATCH));
   }
 
-  /** Says what runs. The variants and the settings name a mutant, which would give a puzzle away. */
+  /** Says what runs. */
   #describe() {
     const { about, saved } = this.backend;
-    const { isRuleSecret } = this.#puzzle;
     if (!about) return;
     // A lesson's nodes have the roles of a real cluster, for which there are no variants and no checker.
     this.#checker.hidden = Boolean(saved?.setup.cluster);
-    for (const part of [this.#variants, this.#variants.names, this.#settings]) part.hidden = this.#checker.hidden || isRuleSecret;
-    this.#spec.hidden = isRuleSecret || !about.hasRoles;
+    for (const part of [this.#variants, this.#variants.names, this.#settings]) part.hidden = this.#checker.hidden;
+    this.#spec.hidden = !about.hasRoles;
     this.#view.about.title = about.paper;
-    put(this.#view.about,
-      !isRuleSecret && (about.givesUp ? [make("b", { class: "bad" }, "Wrong on purpose. It ignores this rule: "), about.givesUp] : about.summary));
+    put(this.#view.about, about.givesUp ? [make("b", { class: "bad" }, "Wrong on purpose. It ignores this rule: "), about.givesUp] : about.summary);
   }
 
   /** Goes on from the moment that is shown, with the reader as the network. Watch leads back to the run as it was. */

@@ -37,7 +37,7 @@ export async function pageOf([name]) {
   const ofAkka = topics.some(topic => topic.name === AKKA) && await listOfAkka();
   const element = make("article", { class: "prose puzzles" }, make("h2", {}, title),
     name !== AKKA && make("p", {}, "In each puzzle the algorithm lacks one rule. You are the network: choose which message arrives, which timer expires ",
-      "and which node crashes, until a promise is broken. If you are stuck, ask which rule is missing."),
+      "and which node crashes, until a promise is broken. The first hint names the missing rule."),
     topics.map(topic => [!name && make("h3", {}, topic.title), topic.name === AKKA ? ofAkka : listOf(topic, puzzles)]),
     name && make("p", {}, make("a", { href: "#puzzles" }, "The puzzles of all topics")));
   return { title, element, tab: "Learn", isOf: topic => topic.name === name };

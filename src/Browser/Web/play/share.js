@@ -31,9 +31,9 @@ export function linkField(link) {
 /** @type {(backend: Backend, source: import("./code.js").RunCode, hidesFigure: boolean) => Promise<void>} */
 export async function openShare(backend, { toShare: code, runsWhatIsShown }, hidesFigure) {
   backend.pause();
-  const { saved, puzzle } = backend;
+  const { saved } = backend;
   const note = make("p", { "aria-live": "polite" });
-  const link = await linkField({ saved, puzzle: puzzle?.name, hidesFigure, ...code });
+  const link = await linkField({ saved, hidesFigure, ...code });
   openSheet("Share this run",
     make("p", {}, `The link holds the settings and the steps of all branches${code.edits ? ", and your code" : ""}. No server keeps any of it.`),
     saved && !runsWhatIsShown && make("p", { class: "warn" }, "Your last changes have not run, so the link lacks them. Press Run first."),

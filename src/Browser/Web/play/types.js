@@ -11,8 +11,8 @@
  * @typedef {{file: string, line: number, masked: string}} SecretLine How a line, counted from 1, reads with its secrets masked.
  * @typedef {{kind: string, assembly: string, task?: string, needsExtras?: boolean}} Compiled
  *
- * @typedef {{name: string, goal: string, property: string, watched: Setup, steered?: Setup, solution?: string[], loopsTo?: number}} Puzzle
- *   The settings in which the simulator and the checker catch a mutant.
+ * @typedef {{name: string, goal: string, property: string, watched: Setup, steered?: Setup, solution?: string[]}} Puzzle
+ *   The settings in which the simulator and the checker catch a mutant. It is a level if a solution is known.
  * @typedef {{name: string, summary: string, paper: string, scenarios: string[], values: Record<string, number>, nodes: number, role?: string,
  *   title: string, aliases: string[], seed: number, users?: string, moves?: string[], at?: number,
  *   puzzles: {name: string, goal: string}[]}} Algorithm
@@ -23,7 +23,7 @@
  * @typedef {{holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
  *   chapters: {title: string, topics: Topic[]}[], paths: Path[], featured: Record<string, Record<string, string>>,
  *   course: {lesson: string, topic: string, chapter: string}[], readings: string[], actors: {name: string}[], programs: {name: string}[],
- *   lessons: {name: string, title: string, steps: number, releasedSteps?: number, levels: number[]}[],
+ *   lessons: {name: string, title: string, steps: number, releasedSteps?: number, levels: number[], levelTitles: string[]}[],
  *   packs: Record<string, Pack>}} Index
  *   `featured` has the titles of puzzles, by topic and mutant. `readings` are the names that may follow #read/.
  * @typedef {{name: string, title: string, summary: string, lessons: string[], finale: {href: string, title: string}}} Path

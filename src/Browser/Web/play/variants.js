@@ -6,17 +6,12 @@ import { puzzleOf } from "./site.js";
 const keyOf = ({ name, steered }) => `${name} ${Boolean(steered)}`;
 
 /**
- * Opens another run, which is no puzzle.
+ * Opens another run.
  * @type {(backend: import("./engine-backend.js").EngineBackend, saved: import("./types.js").Saved) => Promise<boolean>}
  */
 export async function start(backend, saved) {
-  const { puzzle } = backend;
   backend.notice.tell();
-  backend.puzzle = undefined;
-  if (!await backend.open(saved)) {
-    backend.puzzle = puzzle;
-    return false;
-  }
+  if (!await backend.open(saved)) return false;
   if (saved.setup.steered || saved.branches) backend.pause();
   else backend.playback.play();
   return true;

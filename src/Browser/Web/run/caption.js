@@ -43,7 +43,7 @@ export class RunCaption extends HTMLElement {
   constructor(backend, isOfLesson = false) {
     super();
     /** @param {import("./backend.js").Turn} turn */
-    const isChosen = ({ what, highlight, answers }) => !isOfLesson || !what.includes(" gets its own ") || Boolean(highlight) || answers;
+    const isChosen = ({ isOwnMessage, highlight, answers }) => !isOfLesson || !isOwnMessage || Boolean(highlight) || answers;
     backend.frames.add(frame => {
       const { akka, isApplication } = frame;
       this.hidden = isStandalone(akka) && !akka?.actors;

@@ -22,14 +22,6 @@ export class RunOffers extends HTMLElement {
     });
   }
 
-  /** @param {string} move */
-  pointAt(move) {
-    const target = [...this.querySelectorAll("button")].find(choice => choice.dataset.move === move);
-    target?.closest("details")?.setAttribute("open", "");
-    target?.classList.add("hinted");
-    target?.focus();
-  }
-
   /** @type {(offers: Offer[], unlisted: number) => unknown} */
   #entriesOf(offers, unlisted) {
     /** @type {Map<string, Offer[]>} */

@@ -17,6 +17,9 @@ internal sealed record ToldTurn(string Role, string What, string Why, string Sen
     /// <summary>A role of the same node started it, and no other node learns of it.</summary>
     public bool IsLocal { get; init; }
 
+    /// <summary>The role had sent the message to itself.</summary>
+    public bool IsOwnMessage { get; init; }
+
     /// <summary>The kinds of messages that it sent.</summary>
     public IReadOnlyList<string> Kinds { get; init; } = [];
 }

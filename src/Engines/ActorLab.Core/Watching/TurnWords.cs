@@ -31,6 +31,7 @@ internal sealed class TurnWords(Scenario scenario, LiveForm form)
                 Answers = turn.Effects.Any(effect => effect is Effect.Report { Event: HistoryEvent.Completed }),
                 IsLocal = turn.Input is Input.Deliver local && local.Sender.Node == turn.Where.Node && local.Message is not IWork
                     && turn.Effects.OfType<Effect.Send>().All(send => send.To.Node == turn.Where.Node),
+                IsOwnMessage = turn.Input is Input.Deliver { Message: not IWork } own && own.Sender == turn.Where,
                 Kinds = [.. turn.Effects.OfType<Effect.Send>().Where(send => send.To != turn.Where)
                     .Select(send => MessageNames.Of(send.Message)).Distinct()],
             };

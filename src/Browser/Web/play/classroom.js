@@ -1,0 +1,56 @@
+// Opens a lesson or a puzzle. It stays open while the reader explores, until another one is opened.
+import { make } from "../base/dom.js";
+import { pointAt, spotlight } from "../run/spotlight.js";
+import { Tour } from "./lesson.js";
+import { placeInCourse, placeOfPuzzle } from "./lesson-place.js";
+import { algorithmOf, index, loadJson } from "./site.js";
+
+/** @typedef {import("./lesson-run.js").LessonFile} LessonFile */
+
+/** Without its styles a lesson is still usable, so a failure ends the wait too. */
+const styled = new Promise(resolve =>
+  document.head.append(make("link", { rel: "stylesheet", href: "play/lesson-panes.css", load: resolve, error: resolve })));
+
+/** @type {Tour | undefined} */
+let tour;
+
+/**
+ * @param {Element} room
+ * @param {{file: LessonFile, place: import("./lesson-place.js").Place, level?: number}} lesson With a level, it begins anew there.
+ * @param {AbortSignal} left Aborted when the reader goes elsewhere.
+ */
+async function show(room, { file, place, level }, left) {
+  await styled;
+  if (left.aborted) return;
+  const isNew = tour?.place.address !== place.address;
+  if (!tour || isNew) {
+    tour?.close();
+    tour = new Tour(file, place);
+  }
+  if (isNew || level) tour.begin(level);
+  const { element } = tour;
+  left.addEventListener("abort", () => {
+    element.remove();
+    spotlight([]);
+    pointAt([]);
+  });
+  document.title = `${file.first.title} · ActorLab playground`;
+  room.append(element);
+  tour.highlight();
+}
+
+/** @type {(room: Element, address: string[], left: AbortSignal) => Promise<void>} The address is a name, and perhaps a level's number. */
+export async function openLesson(room, [name = "", level], left) {
+  if (!index.lessons.some(known => known.name === name)) throw new Error(`The playground has no lesson called “${name.slice(0, 60)}”.`);
+  const place = placeInCourse(name);
+  await show(room, { file: await loadJson(`lessons/${name}.json`), place, level: Number(level) || undefined }, left);
+  if (level && !left.aborted) history.replaceState(history.state, "", place.address); // A reload returns to the reader's step.
+}
+
+/** @type {(room: Element, puzzle: import("./types.js").Puzzle, left: AbortSignal) => Promise<void>} */
+export async function openPuzzle(room, puzzle, left) {
+  const levels = await loadJson(`levels/${algorithmOf(puzzle.name)?.name}.json`);
+  const place = placeOfPuzzle(puzzle);
+  const isOver = tour?.place.address === place.address && tour.isFinished;
+  await show(room, { file: levels[puzzle.name], place, level: isOver ? 1 : undefined }, left);
+}
