@@ -15,8 +15,36 @@ internal static class StakeFigures
         Facts = FactsOf,
         Card = CardOf,
         Layout = StageLayout.Rows,
+        Groups = Stakes,
         Figures = run => [BlockFigure.Of<ValidatorState, AppliedBlock>(run, Rule + Minority(run), state => state.Tree, BoxOf)],
     };
+
+    /// <summary>Who votes with how much stake, who is silent and who is slashed, as the heaviest branch has it.</summary>
+    private static IEnumerable<ActorGroup> Stakes(RunSoFar run)
+    {
+        var validators = run.All<ValidatorState>();
+        if (validators.Select(one => one.State).MaxBy(state => state.Tree.Head.Weight) is not { Registry: var registry })
+        {
+            yield break;
+        }
+
+        var staked = validators.Where(one => registry.StakeOf([one.Node], registry.Dynasty) > 0).ToList();
+        var voters = staked.Where(one => one.State.Disk.Conduct != Conduct.Abstain && run.IsUp(one.Node))
+            .Select(one => one.Node).ToSet();
+        var silent = staked.Select(one => one.Node).Except(voters).ToSet();
+        var slashed = validators.Select(one => one.Node).Where(node => registry.Members.Find(node)?.SlashedFor is not null).ToSet();
+        var total = registry.TotalStake(registry.Dynasty);
+        ActorGroup[] groups =
+        [
+            new(new($"voting: {registry.StakeOf(voters, registry.Dynasty)} of {total} coins", Ink.Blue), "validator", voters),
+            new(new($"silent: {registry.StakeOf(silent, registry.Dynasty)} coins", Ink.Dim), "validator", silent),
+            new(new("slashed: its stake is gone", Ink.Bad), "validator", slashed),
+        ];
+        foreach (var group in groups.Where(group => !group.Nodes.IsEmpty))
+        {
+            yield return group;
+        }
+    }
 
     /// <summary>The validators whose heads are off the heaviest branch, if they have too little stake to justify anything.</summary>
     private static string Minority(RunSoFar run)

@@ -34,7 +34,7 @@ public static class WaitForAllScenario
         return new Scenario
         {
             Name = "wait-for-all",
-            Illustration = new() { Facts = FactsOf, Card = CardOf },
+            Illustration = new() { Facts = FactsOf, Card = CardOf, Label = LabelOf },
             Placements = processes.Select(at => new Placement(at, RoleBinding.Of(waiter(processes, options.Inputs)))).ToSeq(),
             Properties = ConsensusProperties.All,
             ValidEnd = ValidEnds.Fulfilling(ConsensusProperties.All),
@@ -43,6 +43,8 @@ public static class WaitForAllScenario
             Decision = ConsensusProperties.DecisionOf,
         };
     }
+
+    private static string? LabelOf(object message) => message is WaitForAllMessage.Value(var input) ? $"input {input}" : null;
 
     private static ActorCard? CardOf(object state) => state switch
     {

@@ -62,7 +62,7 @@ internal sealed class BranchRun : IApplicationRun
             return frame with { OwnLog = _own.Lines };
         }
 
-        return Setup.Lesson is null ? frame : frame with { Values = HeldValues.Of(this, living, _cluster.Stores.Database) };
+        return Setup.Lesson is null ? frame : frame with { Values = HeldValues.Of(this, living, _cluster.Stores) };
     }
 
     public LiveVerdict[] Verdicts(long now) => Customers.Answers?.AddTo(Users.Verdicts(now), now) ?? Users.Verdicts(now);

@@ -13,18 +13,25 @@ internal static class HeldValues
     private const int MaxAccounts = 6;
     private const int MaxEvents = 8;
 
-    public static HeldValue[] Of(BranchRun bank, List<RunningNode> living, SharedDatabase database)
+    public static HeldValue[] Of(BranchRun bank, List<RunningNode> living, RunStores stores)
     {
         var open = living.FindAll(node => bank.BranchOf(node) is not null);
-        var journal = open.Take(1).SelectMany(node => InJournal(database, node.Membership!.System));
-        return [.. open.SelectMany(OnNode), .. living.SelectMany(node => bank.ReplicaOf(node)?.Values ?? []), .. journal];
+        var journal = open.Take(1).SelectMany(node => InJournal(stores.Database, node.Membership!.System));
+        var lease = new HeldValue(null, "lease", "the lease, outside the cluster:", HolderOf(stores.Leases, open));
+        return [.. open.SelectMany(OnNode), .. living.SelectMany(node => bank.ReplicaOf(node)?.Values ?? []), .. journal, lease];
     }
+
+    /// <summary>The resolver takes a lease in the name of its node's host and port.</summary>
+    private static string HolderOf(LeaseStore leases, List<RunningNode> nodes) => leases.Owners.FirstOrDefault() is { } owner
+        ? $"held by {nodes.Find(node => owner == node.Membership!.SelfAddress.HostPort())?.Name ?? "a node that has ended"}"
+        : "free";
 
     private static IEnumerable<HeldValue> OnNode(RunningNode node)
     {
         var cluster = node.Membership!;
         yield return new(node.Name, "uid", "UID", $"{cluster.SelfUniqueAddress.Uid}");
         yield return new(node.Name, "version", "version", $"{cluster.Settings.AppVersion}");
+        yield return new(node.Name, "roles", "role", cluster.SelfRoles.IsEmpty ? "none" : string.Join(", ", cluster.SelfRoles.Order()));
         if (ActorTree.Find(cluster.System, "/user/display") is { } actor && ActorTree.InstanceOf(actor) is Display display)
         {
             var queued = ActorTree.QueuedFor(actor);

@@ -1,3 +1,4 @@
+using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Core;
 using ActorLab.Lab;
@@ -83,7 +84,7 @@ internal sealed class ClusterCamera(Reel reel, ClusterRun run, Seq<string> first
         foreach (var actors in pictures)
         {
             _caption = actors.Caption;
-            Add(ShotWeight.Notable, actors);
+            Add(ShotWeight.Notable, WithEvents(actors, run.Now.Before ?? run.Now)); // This moment's events may not be stored yet.
         }
 
         if (pictures.Count > 0 || run.Now.News.Any())
@@ -92,7 +93,18 @@ internal sealed class ClusterCamera(Reel reel, ClusterRun run, Seq<string> first
         }
     }
 
-    private void Add(ShotWeight weight) => Add(weight, _film?.AtRest());
+    private void Add(ShotWeight weight) => Add(weight, _film is null ? null : WithEvents(_film.AtRest(), run.Now));
+
+    /// <summary>Writes under each journal what it has stored at a moment.</summary>
+    private static ActorsFrame WithEvents(ActorsFrame frame, ClusterMoment moment)
+    {
+        var events = (moment.Akka.Values ?? []).Where(value => value.Part == "journal").SelectMany(value => value.Text.Split(" · "));
+        FieldFrame[] fields = [.. events.Select(text => new FieldFrame("event", text, "plain"))];
+        return frame with
+        {
+            Actors = Array.ConvertAll(frame.Actors, actor => actor.Kind == PlaceKind.Journal ? actor with { Fields = fields } : actor),
+        };
+    }
 
     private void Add(ShotWeight weight, ActorsFrame? actors)
     {

@@ -22,6 +22,9 @@ internal sealed class LeaseStore
     /// <summary>The nodes that have asked for a lease, and were refused or got no answer.</summary>
     public HashSet<string> Denied { get; } = [];
 
+    /// <summary>Of the leases that have not expired.</summary>
+    public IEnumerable<string> Owners => _leases.Values.Where(held => Now < held.ExpiresAt).Select(held => held.Owner);
+
     private static TimeSpan Now => EventLoop.Current.Now;
 
     public void Erase() => _leases.Clear();

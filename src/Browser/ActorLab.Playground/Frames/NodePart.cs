@@ -1,9 +1,13 @@
+using ActorLab.Checking.Kernel;
 using ActorLab.Core.Figures;
 
 namespace ActorLab.Playground;
 
 /// <summary>What the page shows of one node: its actors and their rows. It is made again only when the node has changed.</summary>
-internal sealed class NodePart(Subject subject, NodeId node)
+/// <param name="subject">What runs.</param>
+/// <param name="node">Whose part it is.</param>
+/// <param name="marksStorage">Whether each field says if it would survive a crash.</param>
+internal sealed class NodePart(Subject subject, NodeId node, bool marksStorage)
 {
     private const int MaxMomentsBack = 200;
 
@@ -71,8 +75,25 @@ internal sealed class NodePart(Subject subject, NodeId node)
         var state = StateOf(role);
         var tally = OrDefault(() => form.Live.Collects?.Invoke(TurncoatState.Unmask(state), _request));
         var actor = Staging.ActorOf(subject.Scenario!.Illustration, form.Live, role.Address.Role, state, tally);
+        if (marksStorage && OrDefault(() => FieldsAfterCrash(form, role)) is { } kept)
+        {
+            actor = actor with { Fields = Array.ConvertAll(actor.Fields, field => WithStorage(field, kept)) };
+        }
+
         return actor.Fields.Length == 0 && LastExchange(role.Address) is { } last ? last.ShownOn(actor, subject.Form.Live) : actor;
     }
+
+    /// <summary>The role really boots from its disk, so this is also true of a mutant that forgets something.</summary>
+    private FieldFrame[] FieldsAfterCrash(ClusterForm form, RoleState role)
+    {
+        var binding = subject.Scenario!.RoleAt(role.Address);
+        var context = new TurnContext(role.Address, new ChoicePath(), () => default);
+        var booted = binding.Take(null, new Input.Boot(binding.DiskOf(role.State)), context).State;
+        return Staging.ActorOf(subject.Scenario.Illustration, form.Live, role.Address.Role, ReliableLinks.RoleState(booted), null).Fields;
+    }
+
+    private static FieldFrame WithStorage(FieldFrame field, FieldFrame[] afterCrash) =>
+        field.Text.Any(char.IsLetterOrDigit) ? field with { SurvivesCrash = afterCrash.Contains(field) } : field;
 
     private Exchange? LastExchange(Address client)
     {

@@ -13,7 +13,7 @@ internal sealed class SceneFrames(Run run)
     private const int MaxHighlight = 120;
 
     private readonly Subject _subject = run.Subject;
-    private readonly NodePart[] _parts = [.. run.Subject.Nodes.Select(node => new NodePart(run.Subject, node))];
+    private readonly NodePart[] _parts = [.. run.Subject.Nodes.Select(node => new NodePart(run.Subject, node, OffersCrashes(run)))];
     private readonly Cached<ScenarioTraits> _traits = run.Subject.Scenario is { } roles ? ScenarioTraits.Of(roles) : new ScenarioTraits([]);
     private readonly StageFrame? _stage = run.Subject.Scenario is { } roles ? Staging.Of(roles, null) : null;
 
@@ -57,6 +57,8 @@ internal sealed class SceneFrames(Run run)
     public static string NameOf(Run run, Moment moment) => moment.Name ??= run.Setup.IsSteered
         ? moment.Number <= 1 ? "start" : $"step {moment.Number - 1}"
         : FormattableString.Invariant($"{moment.Scene.Time / 1000.0:0.0} ms");
+
+    private static bool OffersCrashes(Run run) => run.Setup.IsSteered && run.Subject.Scenario?.Faults.Crashes > 0;
 
     private static IEnumerable<Happening> TurnsBack(Moment now)
     {

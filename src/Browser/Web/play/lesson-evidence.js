@@ -30,6 +30,12 @@ function markedIn(transcript) {
   });
 }
 
+/** @param {Lesson["transcript"]} transcript Of a move. The stage itself shows what a fault has done. */
+function replyIn([echo, ...reply]) {
+  const isFault = /^\S+ (node|partition) /.test([echo?.line ?? []].flat().map(textOf).join(""));
+  return isFault && !reply.some(output => output.error) ? [] : reply.slice(-MAX_REPLY);
+}
+
 export class LessonEvidence {
   element = make("div", { class: "evidence" });
   opener = button("Commands", () => this.#lesson && openSheet("The commands of this step", transcriptOf(this.#lesson)));
@@ -41,7 +47,7 @@ export class LessonEvidence {
     const { shots, phase, isStepped, transcript, goal } = lesson;
     this.#lesson = { ...lesson, phase: "ready" };
     if (!shots || phase === "missed") put(this.element, transcriptOf(this.#lesson));
-    else if (goal?.moves) put(this.element, !isStepped && transcriptOf({ ...lesson, transcript: transcript.slice(1).slice(-MAX_REPLY) }));
+    else if (goal?.moves) put(this.element, !isStepped && transcriptOf({ ...lesson, transcript: replyIn(transcript) }));
     else put(this.element, phase === "seen" && !isStepped && transcriptOf({ ...lesson, transcript: markedIn(transcript) }));
     this.element.firstElementChild?.scrollTo(0, this.element.firstElementChild.scrollHeight);
   }

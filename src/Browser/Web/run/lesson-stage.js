@@ -4,6 +4,7 @@ import { seconds } from "../base/words.js";
 import { viewWithAkka } from "./akka-view.js";
 import { RunCaption, withFateInWords } from "./caption.js";
 import { GoalControls } from "./goal-controls.js";
+import { dressingFor } from "./lesson-dressing.js";
 import { ShotBackend } from "./shots.js";
 import { figureIn } from "./spotlight.js";
 import { outcomeOf } from "./steps.js";
@@ -58,10 +59,10 @@ export class LessonStage {
 
   /**
    * Resolves once the last picture is shown, or the reader has chosen another.
-   * @param {Pick<import("./lesson-view.js").Lesson, "shots" | "look" | "isStepped" | "showsFields" | "goal">} step
+   * @param {Pick<import("./lesson-view.js").Lesson, "shots" | "look" | "isStepped" | "showsFields" | "goal" | "hidden" | "names">} step
    * @param {{from?: number, delay?: number, isBrisk?: boolean}} [film] With it, the pictures before the last are shown too.
    */
-  async show({ shots, look, isStepped, showsFields, goal }, film) {
+  async show({ shots, look, isStepped, showsFields, goal, hidden, names }, film) {
     this.backend.pause();
     if (!shots) {
       this.view.classList.add("blank");
@@ -70,6 +71,7 @@ export class LessonStage {
     this.#range = { from: film?.from ?? shots.from, to: shots.to };
     this.#figure = { title: figureIn(look), isStepped };
     this.#showsFields = showsFields;
+    this.backend.dress = dressingFor({ hidden, names });
     this.#verdictsShown = look.includes("verdict") ? ["holds", "broken", "notJudged"] : goal ? [] : ["broken"];
     this.again.disabled = !film || this.#range.from === shots.to;
     await (film ? this.backend.play(this.#range, film) : this.backend.show(shots.to));

@@ -19,6 +19,8 @@ import { elementsOf } from "./output.js";
  * @property {string | null} code A file to show, and perhaps the words of a line to mark.
  * @property {boolean} followsSolution Whether the solution of the last goal has replaced other moves of the reader's.
  * @property {boolean} showsFields Whether actors that have a face show their fields too.
+ * @property {string[]} hidden The parts of the stage to leave out.
+ * @property {[string, string][]} names Terms of the stage, each with the plain name to show in its place.
  * @property {string[]} look The parts of the stage to highlight.
  * @property {import("./shots.js").Range | null} shots
  * @property {boolean} isStepped Whether all its commands step through the checker, so that the stage shows all their output.

@@ -37,6 +37,8 @@ export class ShotBackend extends Backend {
   at = 0;
   /** @type {((line: string) => Promise<unknown>) | undefined} Makes a move, while the reader has a goal. */
   move;
+  /** @type {(shot: Shot) => Shot} Leaves out and renames what the lesson wants. */
+  dress = shot => shot;
   #plays = 0;
   /** @type {Map<number, Promise<Shot>>} */
   #known = new Map();
@@ -125,11 +127,12 @@ export class ShotBackend extends Backend {
   /**
    * The stage's clock moves on by one microsecond, so that the timers stand still.
    * @param {number} number
-   * @param {Shot} shot
+   * @param {Shot} taken
    * @param {number} [millis] How long its messages move.
    * @param {(flight: Flight) => "leaves" | "arrives" | "lost" | false} [fateOf]
    */
-  #draw(number, shot, millis, fateOf) {
+  #draw(number, taken, millis, fateOf) {
+    const shot = this.dress(taken);
     const { frame } = shot;
     const { now } = frame;
     const flights = flightsOf(shot).map(flight => {

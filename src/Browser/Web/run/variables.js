@@ -1,14 +1,14 @@
 // The stage of a model without roles: its shared variables, and below them each process with its next step and its own variables.
 import { make } from "../base/dom.js";
 
-/** @typedef {import("./frames.js").VariableFrame} Variable */
+/** @typedef {import("./frames.js").VariableFrame & {title?: string}} Variable */
 
 /** @param {Variable} variable Its name is "pc[t1]", for example. */
 const indexOf = ({ name }) => name.match(/\[([^[\]]+)\]$/)?.[1];
 
 /** @type {(variable: Variable, kind?: string) => HTMLElement} */
-const boxOf = ({ name, value, hasChanged }, kind = "") =>
-  make("div", { "class": `${kind}${hasChanged ? " changed" : ""}`, "data-part": name }, make("span", { class: "dim" }, name), make("b", {}, value));
+const boxOf = ({ name, title = name, value, hasChanged }, kind = "") =>
+  make("div", { "class": `${kind}${hasChanged ? " changed" : ""}`, "data-part": name }, make("span", { class: "dim" }, title), make("b", {}, value));
 
 /** @param {Variable[]} variables As in PlusCal, a process is whatever has an entry in `pc`. */
 export function variablesOf(variables) {

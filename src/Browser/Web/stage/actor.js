@@ -44,19 +44,24 @@ function tallyOf({ what, has, needs }) {
   return make("span", { "class": "tally", "data-part": what }, pips, ` ${what} ${has} of ${needs}`);
 }
 
+/** @param {boolean | undefined} survivesCrash Known only where the reader may cause a crash. */
+const storageOf = survivesCrash =>
+  survivesCrash !== undefined && [" ", make("small", { class: survivesCrash ? "kept" : "kept volatile" }, survivesCrash ? "on disk" : "in memory")];
+
 /** @type {(actor: Actor, isPerson: boolean) => HTMLElement} */
 const bodyOf = ({ node, life, face, leads, isTraitor }, isPerson) => make("span", { class: "body" }, marksOf({ life, leads, isTraitor }),
   !isPerson && [make("span", { class: "name" }, node), face?.text && make("b", { "class": "face", "data-part": "face" }, face.text)]);
 
 /** @type {(actor: Actor, isPerson: boolean, showsFields: boolean) => HTMLElement} */
 function labelOf(actor, isPerson, showsFields) {
-  const { role, node, life, face, fields, tally, queue, trouble } = actor;
+  const { role, title = role, node, life, face, fields, tally, queue, trouble } = actor;
   const shown = showsFields || !face ? fields : [];
   return make("span", { class: "label" },
-    make("span", { class: "title" }, make("span", { class: "role" }, role, isPerson && ` ${node}`, trouble && " ⚠"), " ",
+    make("span", { class: "title" }, make("span", { class: "role" }, title, isPerson && ` ${node}`, trouble && " ⚠"), " ",
       make("i", { "data-part": "status" }, statusOf(actor))),
-    shown.map(({ name, text, ink }) =>
-      make("span", { "class": "fact", "data-part": name }, name && make("span", {}, `${name} `), make("b", { class: ink }, text))),
+    shown.map(({ name, text, ink, survivesCrash }) =>
+      make("span", { "class": "fact", "data-part": name }, name && make("span", {}, `${name} `), make("b", { class: ink }, text),
+        life === "running" && storageOf(survivesCrash))),
     life === "running" && tally && tallyOf(tally), queue && queueOf(queue));
 }
 

@@ -18,7 +18,7 @@ import { spelledOut } from "./numbers.js";
 
 const DOT = { width: 12, height: 12 };
 const MAX_LABELS = 24;
-const MAX_LETTERS = 34;
+const MAX_LETTERS = 48;
 /** Where the first message that waits in a channel stands. The others queue behind it. */
 export const WAITING = 0.7;
 const SHIFTS = [0, -0.03, 0.03, -0.07, 0.07, -0.12, 0.12, -0.2, 0.2, -0.3, 0.3, -0.45, 0.45];

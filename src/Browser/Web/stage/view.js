@@ -11,7 +11,7 @@ const MAX_PROMPT = 28;
  * @typedef {import("../run/frames.js").ScenarioFrame} Scenario
  * @typedef {import("../run/frames.js").Frame} Cluster
  * @typedef {ActorFrame & {address: string, node: string, life: string, isMain: boolean, leads: boolean, trouble?: string,
- *   log?: Row, branch?: Row}} Actor
+ *   log?: Row, branch?: Row, title?: string}} Actor
  *   The main actor of a node stands for the node where no role is known.
  * @typedef {import("../run/frames.js").StageFrame} Stage
  * @typedef {Stage & Required<Pick<Stage, "arrows">> & {actors: Actor[], sides: string[][], cuts: string[],

@@ -58,4 +58,8 @@ internal sealed record QueueFrame(FieldFrame[] Items, int Length);
 internal sealed record FaceFrame(string Text, string Ink, bool IsHollow);
 
 /// <summary>A line of a card. A clause has an empty name.</summary>
-internal sealed record FieldFrame(string Name, string Text, string Ink);
+internal sealed record FieldFrame(string Name, string Text, string Ink)
+{
+    /// <summary>Whether the actor would show the same after a crash. Null if it is empty, or no crash is on offer.</summary>
+    public bool? SurvivesCrash { get; init; }
+}

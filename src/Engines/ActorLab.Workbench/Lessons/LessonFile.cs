@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using ActorLab.Console;
 using ActorLab.Core;
 
@@ -16,11 +15,11 @@ internal sealed partial class LessonFile
     private const StringSplitOptions Trimmed = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
 
     private static readonly TimeSpan MaxWithin = TimeSpan.FromMinutes(10);
-    private static readonly string[] HeadKeys = ["title", "intro", "number", "nodes", "run", "stage"];
+    private static readonly string[] HeadKeys = ["title", "intro", "number", "nodes", "run", "stage", "call"];
     private static readonly string[] StepKeys =
     [
         "level", "step", "say", "look", "code", "try", "predict", "right", "wrong", "but", "do", "until", "see", "not", "show", "within",
-        "why",
+        "why", "hide",
     ];
 
     private readonly string _source;
@@ -67,52 +66,8 @@ internal sealed partial class LessonFile
             Nodes = NumberOf(Single(head, "nodes"), 9) ?? LessonPlan.UsualNodes,
             Run = Single(head, "run") is { } run ? [.. Words(run)] : [],
             Stage = Single(head, "stage") is { } stage ? PartsIn(stage) : [],
+            Names = [.. head.Where(entry => entry.Key == "call").Select(NameOf)],
         };
-    }
-
-    /// <summary>An indented line continues the one before.</summary>
-    private List<Entry> Entries(string text)
-    {
-        var entries = new List<Entry>();
-        foreach (var (index, line) in text.TrimStart('\uFEFF').ReplaceLineEndings("\n").Split('\n').Index())
-        {
-            if (string.IsNullOrWhiteSpace(line) || line.StartsWith('#'))
-            {
-                continue;
-            }
-
-            var here = new Entry("", line.Trim(), index + 1);
-            if (char.IsWhiteSpace(line[0]) && entries.Count > 0)
-            {
-                // Files that are older than these keys may continue a text with such a word.
-                var word = KeyAndValue().Match(here.Value).Groups[1].Value;
-                var isText = word is "but" or "look" or "try" or "stage" or "level" or "code"
-                    || GoalKeys.Contains(word) || !Known(word);
-                Require(isText, here, "A key starts its line: remove the blanks.");
-                entries[^1] = entries[^1] with { Value = $"{entries[^1].Value} {here.Value}".TrimStart() };
-                continue;
-            }
-
-            var match = KeyAndValue().Match(here.Value);
-            var key = match.Groups[1].Value;
-            Require(match.Success, here, $"\"{SafeText.Shorten(here.Value, 40)}\" is not key: value. Indent it to continue a line.");
-            if (!Known(key))
-            {
-                throw Refusal(here, Suggest.Unknown("key", key, [.. HeadKeys, .. StepKeys, .. GoalKeys]));
-            }
-
-            entries.Add(here with { Key = key, Value = match.Groups[2].Value.Trim() });
-        }
-
-        foreach (var entry in entries)
-        {
-            var fits = entry.Value.Length is > 0 and <= MaxValueLength;
-            Require(fits, entry, $"{entry.Key}: needs a text of 1 to {MaxValueLength} characters.");
-        }
-
-        return entries;
-
-        static bool Known(string key) => HeadKeys.Contains(key) || StepKeys.Contains(key) || GoalKeys.Contains(key);
     }
 
     private LessonStep StepOf(List<Entry> entries)
@@ -144,11 +99,19 @@ internal sealed partial class LessonFile
             Level = Single(entries, "level")?.Value,
             Say = $"{say?.Value} {Single(entries, "try")?.Value}".Trim(),
             Code = Single(entries, "code")?.Value,
+            Hidden = Single(entries, "hide") is { } hide ? PartsIn(hide) : [],
             Prediction = prediction,
             Goal = goal,
             LookBefore = LookIn(before),
             LookAfter = LookIn(entries[before.Count..]),
         };
+    }
+
+    private (string Term, string Name) NameOf(Entry entry)
+    {
+        var parts = entry.Value.Split(" = ", 2, Trimmed);
+        Require(parts.Length == 2, entry, "call: needs a term and its plain name, such as n1.1.1 = transfer 1.");
+        return (parts[0], parts[1]);
     }
 
     private List<LessonCommand> CommandsIn(IEnumerable<Entry> entries)
@@ -281,26 +244,4 @@ internal sealed partial class LessonFile
         : int.TryParse(entry.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= 1 && number <= max
             ? number
             : throw Refusal(entry, $"{entry.Key}: needs a whole number from 1 to {max}.");
-
-    private Entry? Single(List<Entry> entries, string key) => entries.Where(entry => entry.Key == key).ToList() switch
-    {
-        [] => null,
-        [var only] => only,
-        [var first, var second, ..] => throw Refusal(second, $"{key}: was already given in line {first.Line}."),
-    };
-
-    private void Require(bool condition, Entry entry, string sentence)
-    {
-        if (!condition)
-        {
-            throw Refusal(entry, sentence);
-        }
-    }
-
-    private BadInput Refusal(Entry entry, string sentence) => new($"{_source}, line {entry.Line}: {sentence}");
-
-    [GeneratedRegex("^([A-Za-z]{1,20}):(.*)$")]
-    private static partial Regex KeyAndValue();
-
-    private sealed record Entry(string Key, string Value, int Line);
 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorLab.Console;
+using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
@@ -25,6 +26,8 @@ internal static class LessonJson
         ["followsSolution"] = state.FollowsSolution,
         ["showsFields"] = ShowsFields(state),
         ["code"] = StepsOfLevel(state, state.Number).LastOrDefault(step => step.Code is not null)?.Code,
+        ["hidden"] = ArrayOf(HiddenIn(state).Select(part => (JsonNode)part)),
+        ["names"] = ArrayOf(state.Plan.Names.Select(pair => new JsonArray(pair.Term, pair.Name))),
         ["look"] = ArrayOf(LookOf(state).Select(part => (JsonNode)state.Fill(part))),
         ["shots"] = state.Shots is { } shots ? new JsonObject { ["from"] = shots.From, ["to"] = shots.To } : null,
         ["isStepped"] = state.Step.IsForModel,
@@ -61,6 +64,9 @@ internal static class LessonJson
         var looks = StepsOfLevel(state, int.MaxValue).SelectMany(step => step.LookBefore.Concat(step.LookAfter));
         return !state.Plan.HasLevels || looks.Any(look => look.Split(' ') is [not "figure", not ("status" or "log" or "face"), ..]);
     }
+
+    private static Seq<string> HiddenIn(LessonState state) =>
+        StepsOfLevel(state, state.Number).Select(step => step.Hidden).LastOrDefault(parts => !parts.IsEmpty);
 
     private static IEnumerable<LessonStep> StepsOfLevel(LessonState state, int upTo)
     {

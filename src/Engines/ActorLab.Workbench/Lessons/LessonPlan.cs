@@ -23,6 +23,9 @@ internal sealed record LessonPlan(string Name, string Title, string Intro, Seq<L
     /// <summary>The parts that Akka's stage shows at first; empty for all. Others appear once a step has highlighted them.</summary>
     public Seq<string> Stage { get; init; }
 
+    /// <summary>Terms of the stage, each with the plain name that the lesson's pictures show in its place.</summary>
+    public Seq<(string Term, string Name)> Names { get; init; }
+
     public IEnumerable<LessonCommand> Commands => Steps.SelectMany(step => step.Commands);
 
     /// <summary>A file without levels is one level.</summary>
@@ -69,6 +72,9 @@ internal sealed record LessonStep(string Title, Seq<LessonCommand> Commands, str
 
     /// <summary>A file to show beside the stage for the rest of the level, and perhaps the words of a line to mark.</summary>
     public string? Code { get; init; }
+
+    /// <summary>The parts of the stage that are left out from here on, until the level ends or another step names others.</summary>
+    public Seq<string> Hidden { get; init; }
 
     public Prediction? Prediction { get; init; }
 
