@@ -56,6 +56,22 @@ public sealed class LearningSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    public async Task A_level_shows_plain_names_and_what_a_crash_would_lose()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#lesson/two-phase-commit/2");
+        await page.Shows("[data-actor='n2/participant'] [data-part='on hold']", "in memory");
+        await page.Shows("[data-actor='n1/coordinator']", "transfer 1 on disk");
+        Assert.DoesNotMatch(@"n1\.1\.1|participant|idle", await page.InnerTextAsync(".lesson actor-stage"));
+        await page.IsLegible();
+
+        await page.TourUntil(".lesson[data-step='7'][data-phase=goal]");
+        await page.Shows("[data-actor='n2/participant'] [data-part='on hold']", "on disk");
+        await page.Shows("[data-actor='n1/coordinator']", "transfer 1 in memory");
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
     public Task Goals_in_the_checker_and_on_simulated_nodes_are_reached_by_clicks() =>
         TakeAll(["locks", "cap", "proof-of-stake"]);
 

@@ -18,7 +18,7 @@
  * @typedef {{summary: string, paper: string, hasRoles: boolean, decides: boolean, givesUp?: string, variants: string[],
  *   faults?: BudgetFrame, parameters: SettingFrame[], palettes: PaletteFrame[]}} AboutFrame
  * @typedef {{outputs: import("./backend.js").Output[], id?: string}} ReplyFrame
- * @typedef {{name: string, text: string, ink: string}} FieldFrame
+ * @typedef {{name: string, text: string, ink: string, survivesCrash?: boolean}} FieldFrame
  * @typedef {{node: string, caption: string, leads?: number, trouble?: string, rows: RowFrame[], actors?: ActorFrame[], sent: number,
  *   messages: SampleFrame[], highlights: Highlight[], tallies: LiveTally[], isTraitor: boolean}} PartFrame
  * @typedef {{name: string, claim: string, standing: string, sentence: string, at: number, verdict?: string, needsFreshStart: boolean,
@@ -54,7 +54,7 @@
  * @typedef {{role: string, name: string, due: number, length: number}} TimerFrame
  * @typedef {{number: number, at: number, turn: ToldTurn, label?: string}} StepFrame
  * @typedef {{role: string, what: string, why: string, sends: string, highlight?: Highlight, isAsked: boolean, answers: boolean,
- *   isLocal: boolean, kinds: string[]}} ToldTurn
+ *   isLocal: boolean, isOwnMessage: boolean, kinds: string[]}} ToldTurn
  * @typedef {{name: string, description: string, example?: string, parameters: ParameterFrame[]}} CommandFrame
  * @typedef {{text: string, group?: number, isPending: boolean, detail?: string, place?: TreePlace, label?: string}} StateCell
  * @typedef {{text: string, ink: string, isHollow: boolean}} FaceFrame

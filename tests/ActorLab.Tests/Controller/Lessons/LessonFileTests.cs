@@ -47,6 +47,8 @@ public sealed class LessonFileTests
     [InlineData("goal")]
     [InlineData("hint")]
     [InlineData("code")]
+    [InlineData("hide")]
+    [InlineData("call")]
     public void An_indented_key_that_is_newer_than_a_released_file_continues_a_text(string key) =>
         Assert.Equal($"W {key}: X", LessonFile.Parse("f", Head + $"do: node list\nwhy: W\n  {key}: X", "f").Steps[0].Why);
 
@@ -58,6 +60,7 @@ public sealed class LessonFileTests
     [InlineData("title: T\ntitle: U\nstep: S", "line 2: title: was already given in line 1")]
     [InlineData("title: T\ndo: node list", "line 2: do: belongs to a step")]
     [InlineData("title: T\nnodes: 10\nstep: S\ndo: node list\nwhy: W", "line 2: nodes: needs a whole number from 1 to 9")]
+    [InlineData("title: T\ncall: n1\nstep: S\ndo: node list\nwhy: W", "line 2: call: needs a term and its plain name")]
     [InlineData(Head + "run: raft", "line 3: run: belongs before the first step")]
     [InlineData(Head + "why: W", "line 2: This step has no command")]
     [InlineData(Head + "do: node list", "line 2: This step explains nothing")]
