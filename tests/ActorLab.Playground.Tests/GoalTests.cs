@@ -146,6 +146,17 @@ public sealed class GoalTests
         Assert.Equal("seen", Move("node kill n1").Text("phase"));
     }
 
+    [Fact]
+    public void A_move_that_spoils_a_goal_on_nodes_is_a_dead_end_until_it_is_undone()
+    {
+        Pose("title: T\nstep: S\ngoal: G\nspoils: node kill n3\ndo: node kill n1\ncheck: node list\nnot: n1 running\nwhy: W");
+        Assert.Null(Move("node kill n2")["goal"]!.TextOrNull("deadEnd"));
+        Move("node kill n3");
+        Assert.Contains("out of reach", Move(LessonGoal.Wait)["goal"]!.Text("deadEnd"), StringComparison.Ordinal);
+        Send("undo");
+        Assert.Null(Send("undo")["goal"]!.TextOrNull("deadEnd"));
+    }
+
     private void Pose(string text)
     {
         Start("pacelc", text);

@@ -62,6 +62,6 @@ class Server : ReceiveActor
             _answered++;
             Sender.Tell(new Answer());
         });
-        ReceiveAsync<Freeze>(_ => Task.Delay(TimeSpan.FromSeconds(10)));
+        ReceiveAsync<Freeze>(_ => Task.Delay(TimeSpan.FromHours(1)));
     }
 }

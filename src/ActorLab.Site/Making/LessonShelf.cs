@@ -34,11 +34,14 @@ internal static class LessonShelf
     /// <summary>Adds a file for each algorithm, which has its puzzles as lessons of one level, by their names.</summary>
     /// <param name="site">Has the solved puzzles.</param>
     /// <param name="algorithms">Those of the gallery.</param>
+    /// <param name="course">A puzzle calls the terms of the stage as its algorithm's first lesson does.</param>
     /// <param name="featured">By topic and mutant, the titles of the puzzles that are put forward.</param>
-    public static void AddPuzzles(StaticSite site, AlgorithmSet algorithms, JsonObject featured)
+    public static void AddPuzzles(StaticSite site, AlgorithmSet algorithms, Course course, JsonObject featured)
     {
-        foreach (var name in algorithms.All.Select(algorithm => algorithm.Name))
+        foreach (var algorithm in algorithms.All)
         {
+            var name = algorithm.Name;
+            var names = course.All.FirstOrDefault(plan => algorithm.Lessons.Any(lesson => lesson.Name == plan.Name))?.Names ?? [];
             site.Add($"levels/{name}.json", () =>
             {
                 var levels = new JsonObject();
@@ -46,7 +49,9 @@ internal static class LessonShelf
                 foreach (var puzzle in puzzles.Where(known => known!["solution"] is not null))
                 {
                     var title = featured.Select(topic => topic.Value!.TextOrNull(puzzle!.Text("name"))).OfType<string>().FirstOrDefault();
-                    levels[puzzle!.Text("name")] = PuzzleFileOf(puzzle!.DeepClone(), title ?? $"Break {puzzle.Text("property")}");
+                    puzzle!["title"] = title ?? $"Break {puzzle.Text("property")}";
+                    puzzle["names"] = names.ToJson(pair => new JsonArray(pair.Term, pair.Name));
+                    levels[puzzle.Text("name")] = PuzzleFileOf(puzzle.DeepClone());
                 }
 
                 return levels.ToJsonString();
@@ -54,16 +59,12 @@ internal static class LessonShelf
         }
     }
 
-    private static JsonObject PuzzleFileOf(JsonNode puzzle, string title)
+    private static JsonObject PuzzleFileOf(JsonNode puzzle) => new()
     {
-        puzzle["title"] = title;
-        return new JsonObject
-        {
-            ["source"] = puzzle,
-            ["packs"] = RolePacks(),
-            ["first"] = FirstStateOf(PuzzleLevel.PlanOf(puzzle), null),
-        };
-    }
+        ["source"] = puzzle,
+        ["packs"] = RolePacks(),
+        ["first"] = FirstStateOf(PuzzleLevel.PlanOf(puzzle), null),
+    };
 
     private static JsonArray RolePacks() => new("whole", "exhibits", "commands");
 

@@ -33,10 +33,11 @@ internal static class SiteMaker
         var packs = new Packs(inputs, site, isPublished).Add();
         var gallery = new Gallery(inputs, site, algorithms, isPublished).Add();
         Openings.Add(inputs, site, gallery);
-        gallery["lessons"] = LessonShelf.Add(inputs, site, new Course(algorithms), gallery["holders"]!);
+        var course = new Course(algorithms);
+        gallery["lessons"] = LessonShelf.Add(inputs, site, course, gallery["holders"]!);
         gallery["paths"] = PathsOf(inputs, gallery.List("lessons"));
         gallery["featured"] = JsonNode.Parse(File.ReadAllText(inputs.InRepository("src/ActorLab.Site/Making/featured-puzzles.json")));
-        LessonShelf.AddPuzzles(site, algorithms, gallery.Object("featured"));
+        LessonShelf.AddPuzzles(site, algorithms, course, gallery.Object("featured"));
         new Readings(inputs.InRepository(".")).Add(site, gallery);
         ProtocolTable.Add(inputs, site);
         var examples = new ActorSources(inputs, site);

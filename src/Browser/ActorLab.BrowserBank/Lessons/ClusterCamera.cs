@@ -1,4 +1,3 @@
-using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Core;
 using ActorLab.Lab;
@@ -95,15 +94,13 @@ internal sealed class ClusterCamera(Reel reel, ClusterRun run, Seq<string> first
 
     private void Add(ShotWeight weight) => Add(weight, _film is null ? null : WithEvents(_film.AtRest(), run.Now));
 
-    /// <summary>Writes under each journal what it has stored at a moment.</summary>
-    private static ActorsFrame WithEvents(ActorsFrame frame, ClusterMoment moment)
+    /// <summary>Says under the stage what the journal has at a moment. It belongs to no node, and outlasts them all.</summary>
+    private ActorsFrame WithEvents(ActorsFrame frame, ClusterMoment moment)
     {
-        var events = (moment.Akka.Values ?? []).Where(value => value.Part == "journal").SelectMany(value => value.Text.Split(" · "));
-        FieldFrame[] fields = [.. events.Select(text => new FieldFrame("event", text, "plain"))];
-        return frame with
-        {
-            Actors = Array.ConvertAll(frame.Actors, actor => actor.Kind == PlaceKind.Journal ? actor with { Fields = fields } : actor),
-        };
+        var journals = (moment.Akka.Values ?? []).Where(value => value.Part == "journal" && Shows(value.Part)).ToList();
+        return journals.Count == 0
+            ? frame
+            : frame with { Remark = string.Join(" ", journals.Select(journal => $"In the shared {journal.Name}: {journal.Text}")) };
     }
 
     private void Add(ShotWeight weight, ActorsFrame? actors)

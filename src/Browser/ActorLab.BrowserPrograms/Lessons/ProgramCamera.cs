@@ -62,7 +62,8 @@ internal sealed class ProgramCamera(Reel reel, Dictionary<string, string> origin
         ShownActor[] actors =
         [
             .. scene.Actors.Where(actor => actor.Kind is PlaceKind.Own or PlaceKind.Router or PlaceKind.Library || actor.Name == "journal")
-                .Select(actor => actor.Event?.Text == "started" ? actor with { Event = null } : actor),
+                .Select(actor => actor.Event?.Text == "started" ? actor with { Event = null } : actor)
+                .Select(actor => actor.Kind == PlaceKind.Journal ? actor with { Fields = StoredBy(moment) } : actor),
         ];
         List<ShownHop> hops = [.. scene.Hops.Select(held => held with { Order = 1 })];
         if (turn?.Step is { Hop: { } message } step)
@@ -88,6 +89,16 @@ internal sealed class ProgramCamera(Reel reel, Dictionary<string, string> origin
         }
 
         static string AddressOf(ActorPlace place) => $"{place.Node}/{place.Id}";
+    }
+
+    /// <summary>The journal's answers to the writes so far, each of which names its event.</summary>
+    private static FieldFrame[] StoredBy(ClusterMoment moment)
+    {
+        var hops = moment.Path().SelectMany(earlier => earlier.Messages.Steps).Select(step => step.Hop).OfType<Hop>()
+            .DistinctBy(hop => hop.Id).ToList();
+        var writes = hops.Where(hop => hop.Is(HopTraits.Write)).Select(hop => hop.Id).ToHashSet();
+        var answers = hops.Where(hop => hop.From.Kind == PlaceKind.Journal && writes.Contains(hop.Cause));
+        return [.. answers.Select(answer => new FieldFrame("", answer.Message.Label, "plain"))];
     }
 
     private void Add(ProgramPosition position, ActorsState state, ProgramTurn? turn, string? caption = null)

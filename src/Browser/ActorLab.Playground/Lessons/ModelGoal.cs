@@ -15,6 +15,8 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
     /// <summary>The checker's own search for a violation, which takes a browser about a second.</summary>
     private const int MaxWorlds = 4_000;
 
+    private const string AllTried = "The checker has tried all that can still happen.";
+
     private readonly LessonGoal _goal = step.Goal!;
     private readonly Moment _start = walk.Run.Now;
 
@@ -73,7 +75,7 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
         var answer = new Question(Run.Checker, Run.Moves, _ => { }) { MaxWorlds = MaxWorlds }.WayToBreak(property);
         if (answer.Holds == true)
         {
-            return DeadEnd($"In none of the states that can follow is {property.Name} broken.");
+            return DeadEnd(AllTried);
         }
 
         var isWholeGoal = wanted is [var only] && only == ModelWords.Broken(property.Name) && _goal.Got.IsEmpty;
@@ -122,7 +124,7 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
 
         // A button may make steps that the stage does not offer.
         return !_goal.Allowed.IsEmpty && !_goal.Buttons.IsEmpty && Run.Offers.Count > 0 ? new GoalOutlook(null)
-            : DeadEnd(seen.Count == 0 ? "No move is left." : "The checker has tried all that can still happen.");
+            : DeadEnd(seen.Count == 0 ? "No move is left." : AllTried);
     }
 
     /// <summary>Two steps to the same state are tried once, unless the goal is about what they say.</summary>

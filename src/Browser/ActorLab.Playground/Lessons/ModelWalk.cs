@@ -157,7 +157,7 @@ internal sealed class ModelWalk
 
         if (ModelSyntax.IsAtOnce(c))
         {
-            Camera.Shoot($"{Counted.Of(_run.Now.Number - from, "step")} later.");
+            Camera.Shoot(note: "");
         }
 
         ModelWords.ShowViolations(_run, c);

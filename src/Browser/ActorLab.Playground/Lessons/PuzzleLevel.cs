@@ -33,6 +33,6 @@ internal static class PuzzleLevel
                 Buttons = moves.Count > MaxMovesWithoutButton ? [new GoalButton("Deliver all messages", "model deliver")] : [],
             },
         };
-        return new LessonPlan(name, title, "", [step]);
+        return new LessonPlan(name, title, "", [step]) { Names = [.. puzzle.List("names").Select(pair => ($"{pair![0]}", $"{pair[1]}"))] };
     }
 }

@@ -30,9 +30,14 @@ function markedIn(transcript) {
   });
 }
 
+/** @param {Lesson["transcript"]} transcript In a level, the commands and their tables are one click away. */
+const sentencesIn = transcript => transcript.map(({ line = [] }) => [line].flat())
+  .filter(cells => isMarked(cells) && !/\S {3}/.test(cells.slice(1).map(textOf).join("")))
+  .map(cells => ({ line: cells.slice(1) })).slice(-MAX_REPLY);
+
 /** @param {Lesson["transcript"]} transcript Of a move. The stage itself shows what a fault has done. */
 function replyIn([echo, ...reply]) {
-  const isFault = /^\S+ (node|partition) /.test([echo?.line ?? []].flat().map(textOf).join(""));
+  const isFault = /^\S+ (node (?!start)|partition )/.test([echo?.line ?? []].flat().map(textOf).join(""));
   return isFault && !reply.some(output => output.error) ? [] : reply.slice(-MAX_REPLY);
 }
 
@@ -44,11 +49,12 @@ export class LessonEvidence {
 
   /** @param {Lesson} lesson A step without pictures shows all its output in their place. */
   show(lesson) {
-    const { shots, phase, isStepped, transcript, goal } = lesson;
+    const { shots, phase, isStepped, transcript, goal, hasLevels } = lesson;
+    const checked = hasLevels ? sentencesIn(transcript) : markedIn(transcript);
     this.#lesson = { ...lesson, phase: "ready" };
     if (!shots || phase === "missed") put(this.element, transcriptOf(this.#lesson));
     else if (goal?.moves) put(this.element, !isStepped && transcriptOf({ ...lesson, transcript: replyIn(transcript) }));
-    else put(this.element, phase === "seen" && !isStepped && transcriptOf({ ...lesson, transcript: markedIn(transcript) }));
+    else put(this.element, phase === "seen" && !isStepped && transcriptOf({ ...lesson, transcript: checked }));
     this.element.firstElementChild?.scrollTo(0, this.element.firstElementChild.scrollHeight);
   }
 }

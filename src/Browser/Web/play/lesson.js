@@ -124,9 +124,11 @@ export class Tour {
     }
     if (action !== this.#actions) return false;
     this.#draw(this.#lesson);
-    const { note, followsSolution, goal } = this.#lesson;
+    const { note, followsSolution, goal, phase } = this.#lesson;
+    const isAtStart = !goal?.moves && ["goal", "predict"].includes(phase);
     if (trouble || note) this.#tell(trouble || note, "bad");
-    else this.#tell(followsSolution && !goal?.moves && "You found another way. The lesson goes on from its own solution.");
+    else if (phase === "goal" && goal?.deadEnd) this.#tellDeadEnd(goal.deadEnd);
+    else this.#tell(followsSolution && isAtStart && "The lesson goes on from its own moves, which differ from yours.");
     return !trouble;
   }
 
@@ -202,8 +204,13 @@ export class Tour {
     await this.#run.ask({ command: "ponder" }).catch(() => {});
     if (action !== this.#actions) return undefined;
     const { goal } = this.#lesson;
-    if (goal?.deadEnd) this.#tell(`${goal.deadEnd} Undo a move.`, "dead-end");
+    if (goal?.deadEnd) this.#tellDeadEnd(goal.deadEnd);
     return goal;
+  }
+
+  /** @param {string} sentence */
+  #tellDeadEnd(sentence) {
+    this.#tell(`${sentence} Undo a move.`, "dead-end");
   }
 
   /** The first hint is in words. Later ones mark a move. */

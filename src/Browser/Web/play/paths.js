@@ -7,10 +7,12 @@ import { labelOf } from "./topics.js";
 /** @typedef {import("./types.js").Path} Path */
 /** @typedef {import("./progress.js").Progress} Progress */
 
-/** @type {(lesson: string, progress: Progress) => Path | undefined} The one that the reader chose, if the lesson is on it. */
+/** @type {(lesson: string, progress: Progress) => Path | undefined} The one that the reader chose, or has got furthest on. */
 export function pathOf(lesson, progress) {
   const paths = index.paths.filter(path => path.lessons.includes(lesson));
-  return paths.find(path => path.name === progress.path) ?? paths.at(-1);
+  /** @param {Path} path */
+  const finishedOn = path => path.lessons.filter(name => progress.lessons[name]?.isFinished).length;
+  return paths.find(path => path.name === progress.path) ?? paths.sort((one, other) => finishedOn(one) - finishedOn(other)).at(-1);
 }
 
 /** @type {(path: Path, progress: Progress, from?: string) => string | undefined} The first unfinished lesson. Skipped ones come last. */

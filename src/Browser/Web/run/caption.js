@@ -19,7 +19,8 @@ const isEvent = ({ role, why, highlight, isLocal, isAsked, answers }) => Boolean
 export const withRoleFirst = what => what.replace(/^(\w+)\/(\w)([\w-]*)/, (_, node, initial, rest) => `${initial.toUpperCase()}${rest} ${node}`);
 
 /** @param {string} what Such as "Command: node kill n1", which becomes "n1 crashes". */
-export const withFateInWords = what => what.replace(/^Command: node (kill|start|pause|resume) (\w+)$/, (_, verb, node) => `${node} ${FATES[verb]}`);
+export const withFateInWords = what => what.replace(/^Command: node (kill|start|pause|resume) (\w+)$/, (_, verb, node) => `${node} ${FATES[verb]}`)
+  .replace(/^Command: \w+ wait (\d+)s$/, "$1 s later");
 
 /** @param {string} text Gives as many of its sentences as a caption has room for, and at least one. */
 function beginningOf(text) {

@@ -9,7 +9,7 @@ import { spelledOut } from "../stage/numbers.js";
  */
 
 /** The keys of a frame whose values are only there to be read. */
-const PROSE = new Set(["text", "label", "what", "why", "prompt", "status", "sentence", "headline", "note", "value", "title"]);
+const PROSE = new Set(["text", "label", "what", "why", "prompt", "status", "sentence", "headline", "note", "value", "title", "says"]);
 /** In the words of a model's step, the change of its program counter. */
 const NEXT_STEP = /pc\[[^\]]+\] = "[^"]*"(, )?|, pc\[[^\]]+\] = "[^"]*"$/g;
 
@@ -41,9 +41,21 @@ function trimmedActor(actor, hides) {
     status: shows("status") ? actor.status : undefined,
     row: shows(actor.row) ? actor.row : undefined,
     tally: shows(actor.tally?.what) ? actor.tally : undefined,
-    fields: actor.fields.filter(field => shows(field.name)),
+    queue: shows("queue") ? actor.queue : undefined,
+    fields: actor.fields.filter(field => shows(field.name)).map(field => ({ ...field, title: field.name })),
   };
 }
+
+/** @type {<F extends import("./frames.js").FlightFrame>(flight: F) => F} Beside a column, arrows overlap, so a label names its nodes. */
+function withEnds(flight) {
+  const { key, to, label, name } = flight.message;
+  const [sender, receiver] = [key.from, to].map(address => address.split("/")[0]);
+  return sender === receiver ? flight : { ...flight, message: { ...flight.message, label: `${sender}→${receiver} ${label ?? name}` } };
+}
+
+/** @type {(nodes: {name: string}[], apart: string[]) => string[]} All links between these nodes and the others. */
+const cutsAround = (nodes, apart) => nodes.flatMap(({ name: from }) =>
+  nodes.filter(({ name }) => apart.includes(name) !== apart.includes(from)).map(({ name }) => `${from}>${name}`));
 
 /** @type {(scenario: Scenario, hides: (part: string) => boolean) => Scenario} */
 function trimmed(scenario, hides) {
@@ -56,28 +68,31 @@ function trimmed(scenario, hides) {
   }));
   /** @param {typeof parts} some */
   const haveRows = some => some.some(part => part.actors?.some(actor => actor.row));
+  const flights = time?.flights.filter(({ message }) => !hides(message.name) && shows(message.key.from) && shows(message.to)) ?? [];
   const hasLostRows = haveRows(parts) && !haveRows(shownParts); // Actors stand in a column only to line their rows up.
   return {
     ...scenario,
     parts: shownParts,
     stage: stage && { ...stage, layout: hasLostRows ? "Ring" : stage.layout, groups: hides("outlines") ? [] : stage.groups },
-    time: time && { ...time, flights: time.flights.filter(({ message }) => !hides(message.name) && shows(message.key.from) && shows(message.to)) },
+    time: time && { ...time, flights: haveRows(shownParts) && stage?.layout === "Columns" ? flights.map(withEnds) : flights },
   };
 }
 
-/** @type {(lesson: Pick<import("./lesson-view.js").Lesson, "hidden" | "names">) => (shot: Shot) => Shot} */
-export function dressingFor({ hidden, names }) {
+/** @type {(lesson: Pick<import("./lesson-view.js").Lesson, "hidden" | "names" | "look">) => (shot: Shot) => Shot} */
+export function dressingFor({ hidden, names, look }) {
+  const apart = look.find(part => part.startsWith("partition "))?.split(" ");
   const rename = renamerOf(names);
   /** @param {string} part */
   const hides = part => hidden.includes(part);
   return shot => {
-    const { nodes, scenarios, play, akka } = shot.frame;
+    const { nodes, cuts, scenarios, play, akka } = shot.frame;
     if (akka) return shot;
     const variables = play?.variables.filter(({ name }) => !hides(name))
       .map(variable => ({ ...variable, title: variable.name, value: variable.value.replaceAll('"', "") }));
     const frame = {
       ...shot.frame,
       nodes: nodes.filter(({ name }) => !hides(name)),
+      cuts: apart ? cutsAround(nodes, apart) : cuts,
       scenarios: scenarios.map(scenario => trimmed(scenario, hides)),
       play: play && { ...play, variables: variables ?? [] },
     };

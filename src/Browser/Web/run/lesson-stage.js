@@ -71,7 +71,7 @@ export class LessonStage {
     this.#range = { from: film?.from ?? shots.from, to: shots.to };
     this.#figure = { title: figureIn(look), isStepped };
     this.#showsFields = showsFields;
-    this.backend.dress = dressingFor({ hidden, names });
+    this.backend.dress = dressingFor({ hidden, names, look });
     this.#verdictsShown = look.includes("verdict") ? ["holds", "broken", "notJudged"] : goal ? [] : ["broken"];
     this.again.disabled = !film || this.#range.from === shots.to;
     await (film ? this.backend.play(this.#range, film) : this.backend.show(shots.to));

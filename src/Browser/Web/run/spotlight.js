@@ -1,7 +1,7 @@
 // Highlights the parts of a stage that a lesson speaks of. It does so by rules of style, which outlast each new frame.
 
 const GLOW = "outline: 6px solid var(--marker); outline-offset: 1px;";
-const MARKER = "background: var(--side2); box-shadow: 0 0 0 3px var(--marker); border-radius: .2em;";
+const MARKER = "background: var(--side2); color: var(--ink); box-shadow: 0 0 0 3px var(--marker); border-radius: .2em;";
 
 /** @param {string} look A node, an address, a role, a message or a part of the page, and perhaps a part of that. */
 function ruleOf(look) {
@@ -19,7 +19,7 @@ export const pointAt = selectors => pointer.replaceSync(
   selectors.map(selector => `${selector} { outline: 4px dashed var(--gold) !important; outline-offset: 4px; }`).join("\n"));
 
 /** @param {string} look These choose a picture, and highlight nothing in it. */
-const choosesPicture = look => ["figure", "actors"].includes(look.split(" ")[0]);
+const choosesPicture = look => ["figure", "actors", "partition"].includes(look.split(" ")[0]);
 
 /** @param {string[]} looks */
 export const spotlight = looks => sheet.replaceSync(looks.filter(look => !choosesPicture(look)).map(ruleOf).join("\n"));

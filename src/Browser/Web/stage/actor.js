@@ -55,12 +55,13 @@ const bodyOf = ({ node, life, face, leads, isTraitor }, isPerson) => make("span"
 /** @type {(actor: Actor, isPerson: boolean, showsFields: boolean) => HTMLElement} */
 function labelOf(actor, isPerson, showsFields) {
   const { role, title = role, node, life, face, fields, tally, queue, trouble } = actor;
+  /** @type {(Actor["fields"][number] & {title?: string})[]} */
   const shown = showsFields || !face ? fields : [];
   return make("span", { class: "label" },
     make("span", { class: "title" }, make("span", { class: "role" }, title, isPerson && ` ${node}`, trouble && " ⚠"), " ",
       make("i", { "data-part": "status" }, statusOf(actor))),
-    shown.map(({ name, text, ink, survivesCrash }) =>
-      make("span", { "class": "fact", "data-part": name }, name && make("span", {}, `${name} `), make("b", { class: ink }, text),
+    shown.map(({ name, title: heading = name, text, ink, survivesCrash }) =>
+      make("span", { "class": "fact", "data-part": name }, name && make("span", {}, `${heading} `), make("b", { class: ink }, text),
         life === "running" && storageOf(survivesCrash))),
     life === "running" && tally && tallyOf(tally), queue && queueOf(queue));
 }

@@ -42,7 +42,8 @@ function progressOf({ left, due, message, played }, now) {
  * @param {{width: number, height: number}} size
  */
 function* placesNear(curve, wanted, limit, { width, height }) {
-  for (const [dx, dy] of [[0, 0], [width / 2, 0], [0, -height], [0, height], [-width / 2, 0], [0, -2 * height], [0, 2 * height], [-width, 0]]) {
+  const aside = curve[3].x > curve[0].x ? height : -height; // Towards the side of its own lane, away from the opposite arrow.
+  for (const [dx, dy] of [[0, 0], [width / 2, 0], [0, aside], [0, -aside], [-width / 2, 0], [0, 2 * aside], [0, -2 * aside], [-width, 0]]) {
     for (const part of SHIFTS.map(shift => wanted + shift).filter(shifted => shifted >= 0 && shifted <= limit)) {
       const { x, y } = along(curve, part);
       yield { x: x + dx, y: y + dy };

@@ -7,7 +7,7 @@ internal sealed partial class LessonFile
 {
     private const int MaxButtons = 8;
 
-    private static readonly string[] GoalKeys = ["goal", "again", "hint", "button", "allow", "got", "pace", "check"];
+    private static readonly string[] GoalKeys = ["goal", "again", "hint", "button", "allow", "got", "pace", "check", "spoils"];
 
     /// <returns>The line that states the step's goal; null if it has none.</returns>
     private Entry? GoalLineIn(List<Entry> entries)
@@ -46,6 +46,7 @@ internal sealed partial class LessonFile
             Hint = Single(entries, "hint")?.Value ?? "",
             Buttons = [.. buttons.Select(ButtonOf)],
             Allowed = [.. Single(entries, "allow")?.Value.Split(';', Trimmed) ?? []],
+            Spoilers = [.. Single(entries, "spoils")?.Value.Split(';', Trimmed) ?? []],
             Got = got,
             Pace = Single(entries, "pace") is { } pace ? DurationOf(pace) : plain.Pace,
         };

@@ -27,6 +27,9 @@ internal sealed record LessonGoal(string Text, int SetUpCount, int CheckCount)
     /// </summary>
     public Seq<string> Allowed { get; init; }
 
+    /// <summary>Commands after which it is out of reach. No checker can tell that on nodes.</summary>
+    public Seq<string> Spoilers { get; init; }
+
     /// <summary>Patterns that the output of the reader's moves must match, in this order.</summary>
     public Seq<string> Got { get; init; }
 

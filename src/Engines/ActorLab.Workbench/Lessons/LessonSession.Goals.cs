@@ -110,7 +110,13 @@ internal sealed partial class LessonSession
     private LessonState Continue(LessonState state)
     {
         stage?.Pose(state);
-        return state with { Phase = LessonPhase.Goal };
+        var attempt = state.Attempt!;
+        if (attempt.Moves.Any(move => state.Step.Goal!.Spoilers.Any(line => state.Fill(line) == move.Line)))
+        {
+            attempt = attempt with { Outlook = new GoalOutlook(null, "The goal is out of reach from here.") };
+        }
+
+        return state with { Phase = LessonPhase.Goal, Attempt = attempt };
     }
 
     /// <returns>The values of all names, if the goal is reached within its pace.</returns>
