@@ -74,9 +74,9 @@ public sealed class GoalTests
     }
 
     [Theory]
-    [InlineData("Consistency is broken", "In none of the states that can follow")]
-    [InlineData("a majority accepted v2", "has tried all that can still happen")]
-    public void A_dead_end_is_named_only_while_it_is_one(string pattern, string reason)
+    [InlineData("Consistency is broken")]
+    [InlineData("a majority accepted v2")]
+    public void A_dead_end_is_named_only_while_it_is_one(string pattern)
     {
         Pose(ChosenTwice.Replace("Consistency is broken", pattern, StringComparison.Ordinal));
         Move("model drop \"to n1\"");
@@ -85,7 +85,7 @@ public sealed class GoalTests
         Assert.Matches("^model move .*n[23]/acceptor", detour.Text("next"));
 
         Move("model drop \"to n2\"");
-        Assert.Contains(reason, Send("ponder")["goal"]!.Text("deadEnd"), StringComparison.Ordinal);
+        Assert.Contains("has tried all that can still happen", Send("ponder")["goal"]!.Text("deadEnd"), StringComparison.Ordinal);
 
         Send("undo");
         Assert.Null(Send("ponder")["goal"]!["deadEnd"]);

@@ -29,7 +29,10 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
 
     public bool IsAtStart => Run.Now == _start;
 
-    public static string LineOf(string move) => $"model move {ShellWord.Of(move)}";
+    public static string LineOf(string move) => $"model move {Quoted(move)}";
+
+    /// <summary>The console knows no backslash, so an apostrophe stands in double quotes.</summary>
+    public static string Quoted(string word) => $"'{word.Replace("'", "'\"'\"'", StringComparison.Ordinal)}'";
 
     public static bool IsTorn(StoryStep step) => step.Torn is not null || step.Boots.Any(boot => boot.Torn is not null);
 

@@ -16,7 +16,7 @@ internal static class PuzzleLevel
         var property = puzzle.Text("property");
         var rule = $"This rule is missing: “{puzzle.Text("rule")}”";
         var moves = puzzle.List("solution").Texts("A solution");
-        var open = $"model open {name} --as-caught --property {ShellWord.Of(property)} --start {ShellWord.Of(moves[0])}";
+        var open = $"model open {name} --as-caught --property {ModelGoal.Quoted(property)} --start {ModelGoal.Quoted(moves[0])}";
         Seq<LessonCommand> commands =
         [
             new(open, 0),
