@@ -62,7 +62,8 @@ internal static class LessonJson
     private static bool ShowsFields(LessonState state)
     {
         var looks = StepsOfLevel(state, int.MaxValue).SelectMany(step => step.LookBefore.Concat(step.LookAfter));
-        return !state.Plan.HasLevels || looks.Any(look => look.Split(' ') is [not ("figure" or "partition"), not ("status" or "log" or "face"), ..]);
+        return !state.Plan.HasLevels || looks.Any(look =>
+            look.Split(' ') is [not ("figure" or "partition"), not ("status" or "log" or "face"), ..]);
     }
 
     private static Seq<string> HiddenIn(LessonState state) =>
