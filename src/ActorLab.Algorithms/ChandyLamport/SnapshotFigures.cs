@@ -47,7 +47,7 @@ internal static class SnapshotFigures
         from part in id is { } newest ? PartsOf(run, newest) : default
         from channel in part.Value.Channels
         where !channel.Value.IsEmpty
-        select new Arrow(channel.Key.Name, part.Key.Name, new Box($"${channel.Value.Sum()} crossed the cut", Ink.Orange));
+        select new Arrow(channel.Key.Name, part.Key.Name, new Box($"recorded ${channel.Value.Sum()}", Ink.Orange));
 
     private static Timeline Cut(RunSoFar run, long money, Func<object, long?> amountOf, Func<object, SnapshotId?> markerOf)
     {
