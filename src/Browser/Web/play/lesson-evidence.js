@@ -15,6 +15,12 @@ const MAX_REPLY = 3;
 /** @param {Cell[]} cells The first cell of a command's output is its mark, or a blank. */
 const isMarked = ([first = ""]) => textOf(first) === "▶";
 
+/** @param {Cell[]} cells */
+const isCommand = cells => cells.length === 1 && typeof cells[0] === "object" && cells[0].tone === "strong";
+
+/** @param {Cell[]} cells */
+const isSentence = cells => isMarked(cells) && !/\S {3}/.test(cells.slice(1).map(textOf).join(""));
+
 /** @param {Lesson["transcript"]} transcript Keeps the marked lines, each after its command. */
 function markedIn(transcript) {
   /** @type {Cell[]} */
@@ -22,7 +28,7 @@ function markedIn(transcript) {
   return transcript.flatMap(/** @returns {Lesson["transcript"]} */ ({ line = [], table }) => {
     const cells = [line].flat();
     const rows = table?.rows.filter(isMarked) ?? [];
-    if (cells.length === 1 && typeof cells[0] === "object" && cells[0].tone === "strong") command = [cells[0], " "];
+    if (isCommand(cells)) command = [cells[0], " "];
     if (table && rows.length > 0) return [{ line: command.splice(0) }, { table: { ...table, rows } }];
     if (!isMarked(cells)) return [];
     const fits = [...command, ...cells].map(textOf).join("").length <= ONE_LINE;
@@ -30,10 +36,16 @@ function markedIn(transcript) {
   });
 }
 
-/** @param {Lesson["transcript"]} transcript In a level, the commands and their tables are one click away. */
-const sentencesIn = transcript => transcript.map(({ line = [] }) => [line].flat())
-  .filter(cells => isMarked(cells) && !/\S {3}/.test(cells.slice(1).map(textOf).join("")))
-  .map(cells => ({ line: cells.slice(1) })).slice(-MAX_REPLY);
+/**
+ * In a level, the commands and their tables are one click away. What an earlier command said may no longer be true of the stage.
+ * @param {Lesson["transcript"]} transcript
+ */
+function sentencesIn(transcript) {
+  const lines = transcript.map(({ line = [] }) => [line].flat());
+  const lastCommand = lines.slice(0, lines.findLastIndex(isSentence)).findLastIndex(isCommand);
+  return lines.flatMap((cells, place) => isSentence(cells) ? [{ line: [place < lastCommand ? "Earlier:" : "", ...cells.slice(1)] }] : [])
+    .slice(-MAX_REPLY);
+}
 
 /** @param {Lesson["transcript"]} transcript Of a move. The stage itself shows what a fault has done. */
 function replyIn([echo, ...reply]) {
