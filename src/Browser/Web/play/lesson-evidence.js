@@ -42,7 +42,7 @@ function markedIn(transcript) {
  */
 function sentencesIn(transcript) {
   const lines = transcript.map(({ line = [] }) => [line].flat());
-  const lastCommand = lines.slice(0, lines.findLastIndex(isSentence)).findLastIndex(isCommand);
+  const lastCommand = lines.map(isCommand).lastIndexOf(true, lines.map(isSentence).lastIndexOf(true));
   return lines.flatMap((cells, place) => isSentence(cells) ? [{ line: [place < lastCommand ? "Earlier:" : "", ...cells.slice(1)] }] : [])
     .slice(-MAX_REPLY);
 }
