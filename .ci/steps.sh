@@ -23,3 +23,21 @@ refuses() { # refuses CODE COMMAND...: the command ends with this exit code
   "$@"
   [ $? -eq "$code" ]
 }
+
+once() { # once NAME COMMAND...: runs these checks, unless they have passed on this commit. With uncommitted changes it always runs them
+  local commit passed_before=$passed failed_before=$failed
+  commit=$(clean_commit)
+  local note=artifacts/passed/$commit/$1
+  if [ -n "$commit" ] && [ -s "$note" ]; then
+    echo "ok      $1 has passed on this commit before"
+    passed=$((passed + $(< "$note")))
+    return
+  fi
+  "${@:2}"
+  if [ -n "$commit" ] && [ "$commit" = "$(clean_commit)" ] && [ "$failed" -eq "$failed_before" ] && [ "$passed" -gt "$passed_before" ]; then
+    mkdir -p "$(dirname "$note")"
+    echo $((passed - passed_before)) > "$note"
+  fi
+}
+
+clean_commit() { [ -e .git ] && [ -z "$(git status --porcelain)" ] && git rev-parse HEAD; }
