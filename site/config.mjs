@@ -79,6 +79,6 @@ function linkPlayground(markdown, root) {
     const name = tokens[at].attrGet("src")?.match(/^\/figures\/([\w.-]+)\.svg$/)?.[1];
     const still = image?.(tokens, at, ...rest) ?? "";
     const title = markdown.utils.escapeHtml(tokens[at].content);
-    return name ? `<LiveFigure address="${root}index.html?embed#figure/${name}" title="${title}">${still}</LiveFigure>` : still;
+    return name ? `<iframe class="figure" src="${root}embed.html#figure/${name}" title="${title}" loading="lazy"></iframe>` : still;
   };
 }

@@ -16,8 +16,7 @@ internal static class LessonNames
         }
 
         var nodes = plan.Nodes + plan.Commands.Count(command => command.Line == "node add");
-        var buttons = plan.Steps.SelectMany(step => step.Goal?.Buttons ?? []);
-        foreach (var command in plan.Commands.Concat(buttons.Select(button => new LessonCommand(button.Line, button.LineNumber))))
+        foreach (var command in plan.AllCommands)
         {
             try
             {

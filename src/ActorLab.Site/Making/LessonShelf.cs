@@ -59,18 +59,37 @@ internal static class LessonShelf
         }
     }
 
+    /// <summary>For a reader's own lesson: the form and settings of each name that may follow <c>run:</c>.</summary>
+    public static JsonObject FormsOf(AlgorithmSet algorithms)
+    {
+        var forms = new JsonObject { [AkkaCourse.Name] = new JsonObject { ["onAkka"] = true } };
+        var all = algorithms.All.Where(owner => !owner.Families.IsEmpty)
+            .SelectMany(owner => owner.Forms.Select(form => (Owner: owner, Form: form))).ToList();
+        var names = all.SelectMany(pair => pair.Owner.Aliases.Add(pair.Owner.Name).Add(pair.Form.Name))
+            .Concat(algorithms.All.SelectMany(owner => owner.Families).Select(family => family.Name));
+        foreach (var name in names.Distinct())
+        {
+            if (all.Find(pair => pair.Form.Name == algorithms.ScenarioName(name)) is ({ } owner, { } form))
+            {
+                forms[name] = new JsonObject
+                {
+                    ["owner"] = owner.Families[0].Name,
+                    ["form"] = form.Name,
+                    ["onAkka"] = name == BankSetup.Replicator,
+                    ["settings"] = SettingsOf(form, LessonPlan.UsualNodes, []),
+                };
+            }
+        }
+
+        return forms;
+    }
+
     private static JsonObject PuzzleFileOf(JsonNode puzzle) => new()
     {
         ["source"] = puzzle,
-        ["packs"] = RolePacks(),
-        ["first"] = FirstStateOf(PuzzleLevel.PlanOf(puzzle), null),
+        ["packs"] = LessonSource.RolePacks(),
+        ["first"] = LessonSource.FirstStateOf(PuzzleLevel.PlanOf(puzzle), null),
     };
-
-    private static JsonArray RolePacks() => new("whole", "exhibits", "commands");
-
-    /// <summary>The state with which a page begins, while the first picture has to wait for the engine.</summary>
-    private static JsonObject FirstStateOf(LessonPlan plan, string? next) =>
-        LessonJson.Of(LessonState.Begin(plan, null) with { Shots = new ShotRange(0, 0) }, next);
 
     /// <summary>With its first state and picture, the page can show the first step while the engine loads.</summary>
     private static JsonObject FileOf(Inputs inputs, JsonObject source, JsonNode holders)
@@ -81,7 +100,7 @@ internal static class LessonShelf
         return new JsonObject
         {
             ["source"] = source,
-            ["packs"] = RolePacks(),
+            ["packs"] = LessonSource.RolePacks(),
             ["first"] = first,
             ["shot"] = first["shots"] is null ? null : Ask(new() { ["do"] = "lesson", ["command"] = "shot" }),
         };
@@ -98,7 +117,7 @@ internal static class LessonShelf
     {
         ["source"] = SourceOf(course, plan),
         ["packs"] = new JsonArray("akka"),
-        ["first"] = FirstStateOf(plan, course.After(plan)?.Name),
+        ["first"] = LessonSource.FirstStateOf(plan, course.After(plan)?.Name),
     };
 
     /// <summary>A spec records the first picture of the lesson that beginners start with, and checks that it is current.</summary>
@@ -121,20 +140,17 @@ internal static class LessonShelf
             ["name"] = plan.Name,
             ["text"] = course.Lessons.First(lesson => lesson.Name == plan.Name).Text(),
             ["owner"] = owner?.Families.FirstOrDefault()?.Name,
-            ["setup"] = form is null ? null : SetupOf(form.Test.Family ?? owner!.Families[0], form, plan).ToJson(),
+            ["setup"] = form is null ? null
+                : LessonSource.SetupOf(owner!, form, plan, SettingsOf(form, plan.Nodes, LessonSource.ValuesOf(form, plan))).ToJson(),
             ["next"] = course.After(plan)?.Name,
         };
     }
 
-    /// <summary>The watched run that has the roles which the lesson starts on real nodes.</summary>
-    private static Setup SetupOf(ScenarioFamily family, ClusterForm form, LessonPlan plan)
+    private static JsonObject SettingsOf(ClusterForm form, int nodes, Dictionary<string, int> values)
     {
-        var pairs = LabSubcommands.ValuesOf("--set", [.. plan.Run]).SelectMany(word => word.Split(','));
-        var values = Setup.ValuesOf(form.Name, form.Parameters, pairs);
         var settings = new NotedSettings(new HoconSettings(LabHocon.Defaults()));
-        form.For(new ScenarioRequest(NodeId.Range(plan.Nodes).Select(node => node.Name), values, settings));
-        var isJudged = plan.Commands.Any(command => CommandLine.Split(command.Line) is ["live", "verdict", ..]);
-        return new Setup(family.Name, false, values) { Cluster = new ClusterLayout(form.Name, plan.Nodes, isJudged, settings.Read) };
+        form.For(new ScenarioRequest(NodeId.Range(nodes).Select(node => node.Name), values, settings));
+        return settings.Read;
     }
 
     /// <summary>Notes the settings that a form reads, as a <see cref="ClusterLayout"/> has them.</summary>

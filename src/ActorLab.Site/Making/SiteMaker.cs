@@ -37,6 +37,7 @@ internal static class SiteMaker
         gallery["lessons"] = LessonShelf.Add(inputs, site, course, gallery["holders"]!);
         gallery["paths"] = PathsOf(inputs, gallery.List("lessons"));
         gallery["featured"] = JsonNode.Parse(File.ReadAllText(inputs.InRepository("src/ActorLab.Site/Making/featured-puzzles.json")));
+        site.Add("lessons/forms.json", () => LessonShelf.FormsOf(algorithms).ToJsonString());
         LessonShelf.AddPuzzles(site, algorithms, course, gallery.Object("featured"));
         new Readings(inputs.InRepository(".")).Add(site, gallery);
         ProtocolTable.Add(inputs, site);
@@ -44,6 +45,7 @@ internal static class SiteMaker
         gallery["programs"] = examples.AddPrograms();
         gallery["actors"] = examples.AddReleased();
         gallery["packs"] = packs;
+        gallery["akkaVersion"] = typeof(Akka.Actor.ActorSystem).Assembly.GetName().Version!.ToString(3);
         site.Add("gallery.json", () => gallery.ToJsonString()); // A cached page of an earlier release asks for this one.
         site.Add("gallery.pack", () => Openings.Packed(gallery.ToJsonString()));
         site.Add("figures.json", () => File.ReadAllBytes(inputs.InRepository("docs/figures/figures.json")));
@@ -63,6 +65,8 @@ internal static class SiteMaker
         site.Add("icon.svg", () => read("base/icon.svg"));
         site.Add("diagram.html", () => DiagramHtml.Blank());
         site.Add("play/worker.js", () => bundler.Script("play/worker.js"));
+        site.Add("embed.html", () => read("play/embed.html"));
+        site.Add("embed.js", () => bundler.Script("play/embed.js"));
         site.Add("play/sandbox.html", () => read("play/sandbox.html"));
         foreach (var (path, chunk) in bundler.Chunks("play/main.js"))
         {

@@ -52,6 +52,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
         "valency" => Colour(Setup.Read(request.Object("setup")), request.List("moves").Texts("A way")),
         "hunt" => Hunt(Setup.Read(request.Object("setup"))),
         "lesson" when IsWhole => Learn(request),
+        "read-lesson" when IsWhole => LessonSource.OfReader(request, AlgorithmsFor),
         "compile" or "diagnose" or "analyze" or "complete" or "describe" or "hover" when IsWhole =>
             (_editor ??= new EditorRequests(read)).Answer(request),
         "secrets" when IsWhole => SecretLines.In(request.Files("files")),

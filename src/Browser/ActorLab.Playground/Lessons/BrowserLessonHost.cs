@@ -57,18 +57,51 @@ internal abstract class BrowserLessonHost(Action<string> report) : ILessonHost, 
         return Task.CompletedTask;
     }
 
-    /// <summary>The page has only the course's lessons, which the tests have played.</summary>
+    /// <summary>The course's lessons need no check, since the tests have played them. See <see cref="RequireCommands"/>.</summary>
     public void RequireKnown(LessonPlan plan, PaletteSet palettes)
     {
+    }
+
+    /// <summary>Checks a reader's own lesson before its first step.</summary>
+    /// <exception cref="BadInput">The sentence names the line.</exception>
+    public void RequireCommands(LessonPlan plan)
+    {
+        foreach (var command in plan.AllCommands.Where(command => !command.IsForLab))
+        {
+            try
+            {
+                // The values of names are known only when the command runs, and a step may be about a refusal.
+                if (LinePattern.NamesIn(command.Line).Any() || (!command.See.IsEmpty && !command.IsForModel))
+                {
+                    RequireName(Commands.WordsOf(command.Line), PalettesFor(command));
+                }
+                else
+                {
+                    Require(command, NodeId.Range(plan.Nodes).ToSet());
+                }
+            }
+            catch (BadInput refusal)
+            {
+                throw new BadInput($"{plan.Name}, line {command.LineNumber}: {refusal.Message}");
+            }
+        }
     }
 
     public string? WhyNot(LessonPlan plan, bool hasNodes) => null;
 
     public LessonStep? StepFor(LessonPlan plan) => null;
 
+    protected virtual PaletteSet PalettesFor(LessonCommand command) => Palettes;
+
+    /// <exception cref="BadInput">It has an unknown name or a bad value.</exception>
+    protected virtual void Require(LessonCommand command, Set<NodeId> nodes) => Commands.Parse(command.Line, PalettesFor(command), nodes);
+
     /// <summary>Runs a command to its end. A refusal is thrown.</summary>
     protected abstract void Execute(string line, Action<Output> write);
 
     /// <summary>Lets simulated time pass.</summary>
     protected abstract void Pass(TimeSpan time);
+
+    private static void RequireName(List<string> words, PaletteSet palettes) =>
+        palettes.Find(words[0], words.ElementAtOrDefault(1) ?? "");
 }

@@ -40,6 +40,11 @@ internal sealed class LessonDesk(Func<LessonPlan, JsonNode, BrowserLessonHost> h
             ? LessonFile.Parse(name, source.Text("text"), $"The lesson {name}")
             : PuzzleLevel.PlanOf(source);
         _host = hostOf(plan, source);
+        if (source.Flag("isOwn"))
+        {
+            _host.RequireCommands(plan);
+        }
+
         _session = new LessonSession(_host, _host, _host);
         _next = source.TextOrNull("next");
         _session.Start(plan);

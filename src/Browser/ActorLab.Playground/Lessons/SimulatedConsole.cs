@@ -27,11 +27,13 @@ internal sealed class SimulatedConsole
 
     private TimeSpan Now => TimeSpan.FromMicroseconds(_run.Now.Scene.Time);
 
+    public PaletteSet PalettesFor(string line) => ControlsTime(line) ? TimeCommands : Palettes;
+
     public void Run(string line, Action<Output> write)
     {
         try
         {
-            if (Commands.WordsOf(line) is ["time", not ("deliver" or "drop" or "duplicate"), ..])
+            if (ControlsTime(line))
             {
                 var (_, name, given) = Commands.Parse(line, TimeCommands, _run.Subject.Nodes);
                 ControlTime(name, given.WritingTo(write));
@@ -66,6 +68,8 @@ internal sealed class SimulatedConsole
             FilmUntil(() => false, Now + time);
         }
     }
+
+    private static bool ControlsTime(string line) => Commands.WordsOf(line) is ["time", not ("deliver" or "drop" or "duplicate"), ..];
 
     private Reply Start(string line)
     {

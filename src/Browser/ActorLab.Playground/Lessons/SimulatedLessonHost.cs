@@ -8,6 +8,7 @@ internal sealed class SimulatedLessonHost : BrowserLessonHost
     private readonly ModelPalette _model;
     private readonly LabCommandRuns _lab;
     private readonly Lazy<SimulatedConsole> _console;
+    private readonly Func<string, AlgorithmSet> _find;
 
     /// <param name="source">The lesson's file on the site.</param>
     /// <param name="find">The algorithm that has a scenario or model of some name.</param>
@@ -15,11 +16,12 @@ internal sealed class SimulatedLessonHost : BrowserLessonHost
     public SimulatedLessonHost(JsonNode source, Func<string, AlgorithmSet> find, Action<string> report)
         : base(report)
     {
+        _find = find;
         _model = new ModelPalette(find);
         _lab = new LabCommandRuns(Reel, name => find(name) is { All.IsEmpty: false } own ? own : find(source.TextOrNull("owner") ?? ""));
         _console = new(() =>
         {
-            var setup = Setup.Read(source["setup"] ?? throw new BadInput("This lesson has no nodes."));
+            var setup = Setup.Read(source["setup"] ?? throw new BadInput("This command needs nodes, so name their scenario with run:."));
             return new SimulatedConsole(WatchedRun.Of(find(setup.Name), setup), Reel);
         });
     }
@@ -59,6 +61,19 @@ internal sealed class SimulatedLessonHost : BrowserLessonHost
     public override Action? Bookmark(LessonStep step) => step.IsForModel ? _model.Bookmark(step) : _console.Value.Bookmark();
 
     public override GoalOutlook? Ponder(LessonState state) => _model.Ponder(state);
+
+    protected override PaletteSet PalettesFor(LessonCommand command) =>
+        command.IsForModel ? ModelCommands : _console.Value.PalettesFor(command.Line);
+
+    protected override void Require(LessonCommand command, Set<NodeId> nodes)
+    {
+        var (_, name, given) = Commands.Parse(command.Line, PalettesFor(command), nodes);
+        if (command.IsForModel && name == ModelSyntax.Open.Name)
+        {
+            var algorithms = _find(given.Text("name"));
+            CheckerSetup.Of(algorithms, ModelSyntax.SetupOf(algorithms, given));
+        }
+    }
 
     protected override void Execute(string line, Action<Output> write)
     {

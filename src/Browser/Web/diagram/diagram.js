@@ -121,13 +121,8 @@ export class SpaceTimeDiagram extends HTMLElement {
   /** @returns {number} How many milliseconds it took. */
   draw() { return this.#view.draw(); }
 
-  /** @returns {Promise<Blob>} The stretch that is in sight, as an opaque PNG. */
-  toImage() {
-    if (this.#scene.width === 0) this.#view.resize();
-    this.draw();
-    return new Promise((resolve, reject) => this.#view.canvas.toBlob(image =>
-      image ? resolve(image) : reject(new Error("The diagram is too large for an image. Hide some nodes with the filter."))));
-  }
+  /** The stretch that is in sight. */
+  toSvg() { return this.#view.toSvg(); }
 
   /** @param {KeyboardEvent} event */
   #onKey(event) {

@@ -1,11 +1,13 @@
 // The canvas, which is as wide as its frame and is drawn again as the reader scrolls and zooms.
 import { make } from "../base/dom.js";
 import { shorten } from "../base/words.js";
+import { sheetOf } from "../base/svg.js";
 import { Axis } from "./axis.js";
 import { Brush } from "./brush.js";
 import { drawScene } from "./marks.js";
 import { Overview } from "./overview.js";
 import { END, GUTTER, ORIGIN } from "./scene.js";
+import { SvgContext } from "./svg-context.js";
 
 // Browsers limit the width of an element.
 const MAX_WIDTH = 8e6;
@@ -92,6 +94,18 @@ export class View {
     const y = scene.yOf(event);
     const { scrollTop, clientHeight } = this.#scroller;
     if (y >= 0 && (y < scrollTop + 20 || y > scrollTop + clientHeight - 30)) this.#scroller.scrollTop = y - clientHeight / 2;
+  }
+
+  /** The stretch that is in sight. */
+  toSvg() {
+    if (!this.#brush) this.resize();
+    const { width = 0, height = 0, context: { font = "" } = {} } = this.#brush ?? {};
+    const context = new SvgContext();
+    const brush = new Brush(/** @type {HTMLCanvasElement} */ (/** @type {unknown} */ ({ getContext: () => context })), width, height);
+    context.font = font;
+    brush.block("card", 0, 0, width, height);
+    drawScene(brush, this.#scene);
+    return sheetOf({ x: 0, y: 0, width, height }, context.root);
   }
 
   /** @returns {number} How many milliseconds it took. */

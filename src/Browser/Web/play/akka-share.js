@@ -2,7 +2,7 @@
 import { openSheet } from "../base/dialogs.js";
 import { make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
-import { linkField } from "./share.js";
+import { takeRunAlong } from "./share.js";
 import { withoutRemoved } from "./work.js";
 
 /** @typedef {import("./work.js").Edits} Edits */
@@ -50,7 +50,7 @@ export async function openAkkaShare(backend, panel, saved) {
     const hocon = saved.setup.hocon === undefined ? undefined : (await backend.examine(saved.setup.hocon)).forLink;
     const secrets = edits ? await panel.findSecrets(withoutRemoved(edits)) : [];
     const masked = new Set(secrets);
-    const field = make("div");
+    const field = make("div", { class: "stack" });
     const settings = make("div", { class: "stack carried-settings" });
     const steps = make("p", { class: "hint" }, "Every browser takes the same steps. Their trace hash at this moment: ", make("code", {}, traceHash));
     let choices = 0;
@@ -60,7 +60,7 @@ export async function openAkkaShare(backend, panel, saved) {
       steps.hidden = !traceHash || masked.size > 0;
       const sent = edits && withMasks(edits, [...masked]);
       put(settings, sent && settingsIn(sent));
-      const link = await linkField({ saved: { ...saved, setup: { ...saved.setup, hocon } }, folder, edits: sent });
+      const link = await takeRunAlong(backend, { saved: { ...saved, setup: { ...saved.setup, hocon } }, folder, edits: sent });
       if (choice === choices) put(field, link);
     };
     await showLink();

@@ -1,11 +1,16 @@
 // Opens a lesson or a puzzle. It stays open while the reader explores, until another one is opened.
 import { make } from "../base/dom.js";
 import { pointAt, spotlight } from "../run/spotlight.js";
+import { textOf } from "./drop.js";
+import { Engine } from "./engine.js";
 import { Tour } from "./lesson.js";
-import { placeInCourse, placeOfPuzzle } from "./lesson-place.js";
+import { placeInCourse, placeOfOwn, placeOfPuzzle } from "./lesson-place.js";
 import { algorithmOf, index, loadJson } from "./site.js";
 
 /** @typedef {import("./lesson-run.js").LessonFile} LessonFile */
+
+const MAX_KIBIBYTES = 64;
+const SECONDS_TO_READ = 60;
 
 /** Without its styles a lesson is still usable, so a failure ends the wait too. */
 const styled = new Promise(resolve =>
@@ -13,6 +18,8 @@ const styled = new Promise(resolve =>
 
 /** @type {Tour | undefined} */
 let tour;
+/** @type {LessonFile | undefined} The reader's own lesson that was read last. */
+let own;
 
 /**
  * @param {Element} room
@@ -53,4 +60,29 @@ export async function openPuzzle(room, puzzle, left) {
   const place = placeOfPuzzle(puzzle);
   const isOver = tour?.place.address === place.address && tour.isFinished;
   await show(room, { file: levels[puzzle.name], place, level: isOver ? 1 : undefined }, left);
+}
+
+/** @param {File} file */
+export async function lessonIn(file) {
+  const isSmall = file.size <= 2 * MAX_KIBIBYTES << 10; // UTF-16 takes twice the room.
+  const text = isSmall ? textOf(new Uint8Array(await file.arrayBuffer())) : undefined;
+  if (text === undefined) throw new Error(`A lesson is a text file of at most ${MAX_KIBIBYTES} KiB.`);
+  return { name: file.name, text };
+}
+
+/** @type {(lesson: {name: string, text: string}) => Promise<LessonFile>} A mistake is thrown, as a sentence that names its line. */
+export async function readOwnLesson({ name, text }) {
+  if (own?.source.text === text) return own;
+  const reader = new Engine(["whole", "exhibits", "commands"], () => [{ do: "use", holders: index.holders }]);
+  const request = { do: "read-lesson", name, text, forms: await loadJson("lessons/forms.json") };
+  /** @type {LessonFile} */
+  const file = await reader.ask(request, { seconds: SECONDS_TO_READ }).finally(() => reader.stop());
+  own = file;
+  return file;
+}
+
+/** @type {(room: Element, file: LessonFile, left: AbortSignal) => Promise<void>} */
+export function openOwnLesson(room, file, left) {
+  const level = history.state?.step ? undefined : Number(location.hash.split("/")[2]) || undefined;
+  return show(room, { file, place: placeOfOwn(location.hash), level }, left);
 }

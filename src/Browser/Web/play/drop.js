@@ -60,7 +60,7 @@ function encodingOf([first, second, third, fourth]) {
 }
 
 /** @param {Uint8Array} bytes Gives undefined if they are not text. */
-function textOf(bytes) {
+export function textOf(bytes) {
   let text;
   try {
     text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);

@@ -1,7 +1,7 @@
 // Files come into the page by being chosen, or dropped on it: a run that the lab has written, or a reader's program.
 import { button, make, onEvent } from "../base/dom.js";
 import { Engine } from "./engine.js";
-import { base64Of } from "./links.js";
+import { base64Of } from "./packing.js";
 import { index } from "./site.js";
 
 /** @typedef {File | FileSystemEntry} Brought An entry is a dropped folder. */
@@ -20,7 +20,8 @@ function fileInput(attributes) {
 }
 
 export const filePicker = () =>
-  make("label", { class: "picker" }, "Open a file of lab check --out or lab simulate --out, or drop it on the page: ", fileInput({ accept: ".json" }));
+  make("label", { class: "picker" }, "Open a lesson, or a file of lab check --out or lab simulate --out, or drop it on the page: ",
+    fileInput({ accept: ".json,.lesson,.txt" }));
 
 /** The buttons that choose a program. */
 export function programPickers() {
@@ -54,6 +55,10 @@ export function runFileIn([first, ...others]) {
   const isRun = /\.json$/i.test(first.name) && !/secrets\./i.test(first.name);
   return others.length === 0 && first instanceof File && !first.webkitRelativePath && isRun ? first : undefined;
 }
+
+/** @param {Brought[]} items Gives the file, if they are one lesson. Windows' editor adds its own ending. */
+export const lessonFileIn = ([first, ...others]) =>
+  others.length === 0 && first instanceof File && /\.lesson(\.txt)?$/i.test(first.name) ? first : undefined;
 
 /**
  * It uses an engine of its own: a file that is refused must leave the open run and its code as they are.

@@ -1,4 +1,5 @@
 // Where an open lesson stands among the others: what is remembered of it, what its levels are, and where its end leads.
+import { closingButton, openSheet } from "../base/dialogs.js";
 import { button, make } from "../base/dom.js";
 import { levelOf, openLevels } from "./levels.js";
 import { addressOf } from "./links.js";
@@ -12,6 +13,7 @@ import { allTopics, lessonOfPuzzles, puzzleAddress, puzzleLevelsOf, puzzleTitle,
  * @typedef {import("../run/lesson-view.js").Lesson} Lesson
  * @typedef {object} Place
  * @property {string} address
+ * @property {(lesson: Lesson) => string} linkTo What opens the level of this step for somebody else.
  * @property {() => number} lastStep Where the reader goes on.
  * @property {(lesson: Lesson, isOwnWork: boolean) => void} keep It is told whether the reader has chosen a move without a hint.
  * @property {(lesson: Lesson) => string} labelOf
@@ -26,6 +28,7 @@ const labelOfLevel = lesson =>
 /** @type {(name: string) => Place} */
 export const placeInCourse = name => ({
   address: `#lesson/${name}`,
+  linkTo: lesson => `#lesson/${name}/${levelOf(lesson) + 1}`,
   lastStep: () => stepIn(name, readProgress()),
   keep: ({ phase, number }) => keepProgress(progress => {
     const kept = progress.lessons[name] ?? { answers: [] };
@@ -35,6 +38,18 @@ export const placeInCourse = name => ({
   labelOf: labelOfLevel,
   openLevels: (lesson, start) => openLevels(name, levelOf(lesson), level => start(lesson.levels[level].first), lesson.intro),
   endOf: lesson => [make("h2", {}, "The lesson is done."), waysOnFrom(name, lesson.next)],
+});
+
+/** @type {(address: string) => Place} A reader's own lesson is in its address, and its entry of the history keeps the step. */
+export const placeOfOwn = address => ({
+  address,
+  linkTo: lesson => `${address.split("/").slice(0, 2).join("/")}/${levelOf(lesson) + 1}`,
+  lastStep: () => history.state?.step ?? 1,
+  keep: ({ phase, number }) => history.replaceState({ ...history.state, step: phase === "finished" ? 1 : number }, ""),
+  labelOf: labelOfLevel,
+  openLevels: ({ title, intro, levels }, start) => openSheet(title, make("p", {}, intro),
+    make("ol", { class: "levels" }, levels.map(level => make("li", {}, closingButton(level.title, () => start(level.first)))))),
+  endOf: () => make("h2", {}, "The lesson is done."),
 });
 
 /** @type {(puzzle: import("./types.js").Puzzle) => Place} */
@@ -48,6 +63,7 @@ export function placeOfPuzzle({ name, steered }) {
   const attackCorrect = async () => location.assign(await addressOf({ saved: { setup: { ...steered, name: name.split(":")[0] } } }));
   return {
     address: puzzleAddress(name),
+    linkTo: () => puzzleAddress(name),
     lastStep: () => 1,
     keep({ phase, goal }, isOwnWork) {
       if (phase !== "seen" || !goal?.moves || !isOwnWork) return;

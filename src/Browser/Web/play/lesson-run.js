@@ -6,7 +6,7 @@ import { index } from "./site.js";
 /**
  * @typedef {import("../run/lesson-view.js").Lesson} Lesson
  * @typedef {import("../run/shots.js").Shot} Shot
- * @typedef {{owner?: string, files?: Record<string, string>}} LessonSource With the programs that it runs, if any.
+ * @typedef {{text?: string, isOwn?: boolean, owner?: string, files?: Record<string, string>}} LessonSource With the programs that it runs.
  * @typedef {{source: LessonSource, packs: string[], first: Lesson, shot?: Shot}} LessonFile With its first state and picture.
  */
 
@@ -27,6 +27,8 @@ export class LessonRun {
   constructor(file) {
     const use = { do: "use", holders: index.holders };
     this.#file = file;
+    /** The site has checked its own lessons, and has their first steps ready. */
+    this.isOwn = Boolean(file.source.isOwn);
     this.latest = file.first;
     this.#answered = [use, { do: "lesson", command: "start", source: file.source }];
     this.#engine = new Engine(file.packs, () => this.#answered);

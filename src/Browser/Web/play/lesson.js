@@ -1,4 +1,5 @@
 // A lesson as levels: one thought or goal above the stage.
+import { openSheet } from "../base/dialogs.js";
 import { button, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { WAIT } from "../run/goal-controls.js";
@@ -13,12 +14,19 @@ import { isOfLessonProgram, LessonProgram } from "./lesson-program.js";
 import { LessonRun } from "./lesson-run.js";
 import { explanationOf, screenOf, writerFor } from "./lesson-screen.js";
 import { addressOf } from "./links.js";
+import { takeAlong } from "./take-along.js";
 
 /** @typedef {import("../run/lesson-view.js").Lesson} Lesson */
 /** @typedef {import("./lesson-foot.js").Activity} Activity */
 
 /** A step that runs by itself first leaves this much time to read. */
 const READING_MS_PER_LETTER = 25;
+
+function toggleProjector() {
+  const isOn = document.body.classList.toggle("projected");
+  // A frame may forbid the full screen. The larger type works without it.
+  (isOn ? document.documentElement.requestFullscreen() : document.exitFullscreen()).catch(() => {});
+}
 
 export class Tour {
   element = make("section", { "class": "lesson level", "aria-label": "Lesson" });
@@ -71,7 +79,8 @@ export class Tour {
     this.#program = new LessonProgram(this.#stage.backend);
     view.centre.prepend(this.#program.element);
     this.#more = moreMenu(again, view.state.opener, this.#evidence.opener, this.#explorer,
-      button("Start over", () => this.begin(1)), source);
+      button("Start over", () => this.begin(1)), button("Share", () => this.#share(), { "aria-keyshortcuts": "l" }),
+      button("Projector", toggleProjector, { "aria-keyshortcuts": "f" }), source);
     put(this.element, this.#words, this.#status, view, this.#foot);
     // The second half of a double click on "Next" would give away the next question.
     this.#foot.addEventListener("click", event => {
@@ -94,7 +103,7 @@ export class Tour {
   /** @param {number} [level] From 1. Without it, the reader returns to the step of an earlier visit. */
   begin(level) {
     const step = this.#run.latest.levels[(level ?? 0) - 1]?.first ?? this.place.lastStep();
-    return this.#act(() => step === 1 && this.#actions === 1 ? this.#enter() : this.#startAt(step));
+    return this.#act(() => step === 1 && this.#actions === 1 && !this.#run.isOwn ? this.#enter() : this.#startAt(step));
   }
 
   close() {
@@ -269,6 +278,12 @@ export class Tour {
 
   #keep() {
     this.place.keep(this.#run.latest, this.#isOwnWork);
+  }
+
+  async #share() {
+    const address = `${location.href.split(/[?#]/)[0]}${this.place.linkTo(this.#lesson)}`;
+    openSheet("Share this level", make("p", {}, "The link opens it at its beginning. Pictures show this moment."),
+      await takeAlong(address, { title: this.#lesson.title, part: this.element }));
   }
 
   /** Opens the moment that is shown as a run of its own, which leads back here. */

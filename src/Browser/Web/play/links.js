@@ -2,6 +2,7 @@
 // Links are stored data. A new form gets a new number, and this one is read for ever.
 import { linkOfQuestion } from "./akka-questions.js";
 import { folderOfExample, linkOfDropped } from "./kept-code.js";
+import { DAMAGED, inflate, pack } from "./packing.js";
 import { AKKA, algorithmOf, firstRunOf, index, loadJson, parse, puzzleOf } from "./site.js";
 import { disguiseOf } from "./topics.js";
 import { arePaths, PATH_RULE, withoutRemoved } from "./work.js";
@@ -9,46 +10,10 @@ import { arePaths, PATH_RULE, withoutRemoved } from "./work.js";
 /** @typedef {import("./types.js").Link} Link */
 
 const VERSION = "1";
-const MAX_LETTERS = 200_000;
-const MAX_BYTES = 2_000_000;
 const NAMES_OF_AKKA = [AKKA, "akka.net", "akka.cluster", "akka-cluster"];
-const DAMAGED = "This link is damaged: perhaps it was cut short when it was copied.";
-const TOO_LARGE = `This is too much for a link, which holds at most ${MAX_LETTERS.toLocaleString("en")} letters and 2 MB.`;
-
-/**
- * @param {Blob} blob
- * @returns {Promise<string>}
- */
-export const base64Of = blob => new Promise((resolve, reject) => {
-  const reader = new FileReader();
-  reader.onload = () => resolve(String(reader.result).replace(/^.*,/, ""));
-  reader.onerror = () => reject(new Error("This file cannot be read."));
-  reader.readAsDataURL(blob);
-});
 
 /** @param {Link} link */
-export async function addressOf(link) {
-  const json = new Blob([JSON.stringify(link)]);
-  const packed = await base64Of(await new Response(json.stream().pipeThrough(new CompressionStream("deflate"))).blob());
-  if (json.size > MAX_BYTES || packed.length > MAX_LETTERS) throw new Error(TOO_LARGE);
-  return `${location.href.split("#")[0]}#${VERSION}/${packed.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
-}
-
-/** @param {string} letters */
-async function inflate(letters) {
-  const bytes = Uint8Array.from(atob(letters.replaceAll("-", "+").replaceAll("_", "/")), letter => letter.charCodeAt(0));
-  const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate")).getReader();
-  const parts = [];
-  for (let size = 0, part = await reader.read(); !part.done; part = await reader.read()) {
-    size += part.value.length;
-    if (size > MAX_BYTES) throw new RangeError(TOO_LARGE);
-    parts.push(part.value);
-  }
-  const json = await new Blob(parts).text();
-  const link = parse(json);
-  if (link?.edits) link.edits = JSON.parse(json).edits; // Their nulls are removed files.
-  return link;
-}
+export const addressOf = async link => `${location.href.split(/[?#]/)[0]}#${VERSION}/${await pack(link)}`;
 
 /**
  * The engine checks the rest of a run.
@@ -65,11 +30,13 @@ function isSound({ saved, folder, edits = {}, puzzle = "" }) {
  * @returns {Promise<Link>}
  */
 async function unpack(letters) {
-  if (letters.length > MAX_LETTERS) throw new Error(TOO_LARGE);
-  const link = await inflate(letters).catch(error => Promise.reject(error instanceof RangeError ? error : new Error(DAMAGED)));
+  const json = await inflate(letters);
+  const link = parse(json);
+  if (link?.edits) link.edits = JSON.parse(json).edits; // Their nulls are removed files.
+  if (typeof link?.lesson?.text === "string") return { lesson: { name: `${link.lesson.name}`, text: link.lesson.text } };
   if (!link || !isSound(link)) throw new Error(DAMAGED);
   if (!arePaths(Object.keys(withoutRemoved(link.edits ?? {})))) throw new Error(PATH_RULE);
-  return { ...link, drop: undefined }; // Only the reader can drop a program, which then runs at once.
+  return { ...link, lesson: undefined, drop: undefined }; // Only the reader can drop a program, which then runs at once.
 }
 
 /**

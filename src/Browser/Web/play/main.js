@@ -3,11 +3,11 @@
 import { fill, make, put } from "../base/dom.js";
 import { headerOf, listenToKeys } from "../run/page.js";
 import { LessonDetour } from "./detour.js";
-import { listenForFiles, readRun, runFileIn } from "./files.js";
+import { lessonFileIn, listenForFiles, readRun, runFileIn } from "./files.js";
 import { CATALOGUE, Gallery } from "./gallery.js";
 import { RunHistory } from "./history.js";
 import { freeName, linkOfDropped } from "./kept-code.js";
-import { readLink } from "./links.js";
+import { addressOf, readLink } from "./links.js";
 import { RunPlayer } from "./player.js";
 import { AKKA, loadIndex, puzzleOf } from "./site.js";
 import { TopicTabs } from "./tabs.js";
@@ -24,6 +24,21 @@ const PAGES = new Map([
 
 function closeDialogs() {
   for (const dialog of document.querySelectorAll("dialog")) dialog.close();
+}
+
+/** In another page's iframe, a link to a tab of its own takes the place of the site's navigation. */
+function enterFrame() {
+  const leave = make("a", { "class": "unframe", "href": "./", "target": "_blank", "aria-label": "Open in a tab of its own" }, "Open in a tab ↗");
+  for (const type of ["focus", "pointerdown"]) leave.addEventListener(type, () => { leave.href = `./${location.hash}`; });
+  document.body.classList.add("framed");
+  queueMicrotask(() => document.querySelector("body > header h1")?.after(leave));
+}
+
+/** @param {string} key A presenter's clicker sends the keys of pages, or else arrows. */
+function targetOfClicker(key) {
+  const isForward = key === "PageDown" || (key === "ArrowRight" && document.body.classList.contains("projected"));
+  const selector = isForward ? ".lesson .steer .forward" : key === "PageUp" && ".lesson .steer [aria-keyshortcuts=ArrowLeft]";
+  return selector ? /** @type {HTMLElement | null} */ (document.querySelector(selector)) : null;
 }
 
 class Playground {
@@ -43,6 +58,7 @@ class Playground {
     const { bar, notice, backend } = this.#player;
     this.#show(undefined);
     document.body.classList.toggle("embedded", this.#isEmbedded);
+    if (new URLSearchParams(location.search).has("framed")) enterFrame();
     document.body.append(headerOf("#", this.#tabs, bar), notice, this.#detour, make("main", {}, this.#front, this.#page, this.#lesson, this.#player));
     try {
       await loadIndex();
@@ -54,7 +70,7 @@ class Playground {
     });
     // A page is built only after the browser has tried to restore its place, so the place is kept when a link is followed.
     this.#page.addEventListener("click", () => history.replaceState({ ...history.state, scrollY }, ""));
-    listenToKeys();
+    listenToKeys(targetOfClicker);
     listenForFiles(items => this.#openFiles(items));
     addEventListener("hashchange", () => this.#visit());
     this.#visit();
@@ -98,6 +114,7 @@ class Playground {
       }
       if (hash.length > 1 && hash !== `#${CATALOGUE}`) {
         const link = dropped ?? (kept && hash === "#file" ? {} : await readLink(hash.slice(1)));
+        if (link.lesson) return await this.#openOwnLesson(link.lesson, left);
         if (await this.#openPuzzle(link, left)) return;
         if (left.aborted || await this.#openRun({ ...link, ...kept }, Boolean(kept), left)) return;
       }
@@ -116,6 +133,18 @@ class Playground {
     this.#tabs.lesson = name;
     this.#tabs.show("Learn", [topic => topic.lessons?.includes(name)]);
     await openLesson(this.#lesson, address, left);
+  }
+
+  /** @type {(lesson: {name: string, text: string}, left: AbortSignal) => Promise<void>} */
+  async #openOwnLesson(lesson, left) {
+    const { notice } = this.#player;
+    notice.tell("Reading the lesson…");
+    const { openOwnLesson, readOwnLesson } = await import("./classroom.js");
+    const file = await readOwnLesson(lesson);
+    if (left.aborted) return;
+    notice.tell();
+    this.#show(this.#lesson);
+    await openOwnLesson(this.#lesson, file, left);
   }
 
   /**
@@ -174,6 +203,14 @@ class Playground {
     backend.pause();
     notice.tell(runFile ? "Reading the file…" : "Reading the files…");
     try {
+      const lessonFile = lessonFileIn(items);
+      if (lessonFile) {
+        const { lessonIn, readOwnLesson } = await import("./classroom.js");
+        const lesson = await lessonIn(lessonFile);
+        await readOwnLesson(lesson);
+        history.pushState(null, "", await addressOf({ lesson }));
+        return this.#visit();
+      }
       if (runFile) {
         const saved = await readRun(runFile);
         history.pushState(null, "", "#file");

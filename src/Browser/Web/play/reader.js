@@ -25,9 +25,9 @@ function build(part) {
   const { tag, attributes = {} } = part;
   const children = part.children.map(build);
   if (tag === "a") return linkOf(attributes, children);
-  const element = make(tag, attributes, children);
   const figure = attributes["data-figure"];
-  if (figure) return make("a", { class: "still", href: `#figure/${figure}` }, element, "Play this run");
+  if (figure) return make("iframe", { class: "still", src: `embed.html#figure/${figure}`, title: attributes.alt, loading: "lazy" });
+  const element = make(tag, attributes, children);
   if (tag === "table") return make("div", { class: "table", tabindex: 0 }, element);
   return tag === "pre" ? fill(element, { tabindex: 0 }) : element;
 }

@@ -1,9 +1,11 @@
-// A run leaves the page as a link or as a file for lab replay.
+// A run leaves the page in all the usual ways, or as a file for lab replay.
 import { openSheet } from "../base/dialogs.js";
 import { button, download, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { filePicker } from "./files.js";
+import { issueFor } from "./issue.js";
 import { addressOf } from "./links.js";
+import { takeAlong } from "./take-along.js";
 
 /** @typedef {import("./engine-backend.js").EngineBackend} Backend */
 
@@ -18,14 +20,11 @@ async function saveSchedule(backend, note) {
   }
 }
 
-/** @param {import("./types.js").Link} link Gives its address with a button that copies it, or why it has none. */
-export function linkField(link) {
-  const copied = make("span", { "class": "hint", "aria-live": "polite" });
-  return addressOf(link).then(address => {
-    const input = make("input", { "class": "link-field", "readonly": "", "value": address, "aria-label": "Link", "focus": () => input.select() });
-    const copy = () => navigator.clipboard?.writeText(address).then(() => put(copied, "Copied."), () => input.focus()) ?? input.focus();
-    return make("div", { class: "head" }, input, button("Copy", copy, { class: "primary" }), copied);
-  }, error => make("p", { class: "bad" }, error.message));
+/** @type {(backend: Backend, link: import("./types.js").Link) => Promise<unknown>} The ways in which the open run can be taken along. */
+export function takeRunAlong(backend, link) {
+  const part = /** @type {Element} */ (document.querySelector("main > :not([hidden]) > run-view"));
+  const play = () => link.saved?.setup.steered || backend.playback.play();
+  return takeAlong(addressOf(link), { title: document.title.replace(/ · .*/, ""), part, issueOf: issueFor(backend, link), play });
 }
 
 /** @type {(backend: Backend, source: import("./code.js").RunCode, hidesFigure: boolean) => Promise<void>} */
@@ -33,7 +32,7 @@ export async function openShare(backend, { toShare: code, runsWhatIsShown }, hid
   backend.pause();
   const { saved } = backend;
   const note = make("p", { "aria-live": "polite" });
-  const link = await linkField({ saved, hidesFigure, ...code });
+  const link = await takeRunAlong(backend, { saved, hidesFigure, ...code });
   openSheet("Share this run",
     make("p", {}, `The link holds the settings and the steps of all branches${code.edits ? ", and your code" : ""}. No server keeps any of it.`),
     saved && !runsWhatIsShown && make("p", { class: "warn" }, "Your last changes have not run, so the link lacks them. Press Run first."),

@@ -20,7 +20,7 @@
  *   A card of the front page. It `opens` a scenario or a model. `actors` is an example that has its algorithm as ordinary actors.
  * @typedef {{name: string, summary: string, paper: string, hasRoles: boolean, isLock: boolean}} Model
  * @typedef {{file: string, assemblies: string[]}} Pack
- * @typedef {{holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
+ * @typedef {{akkaVersion: string, holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
  *   chapters: {title: string, topics: Topic[]}[], paths: Path[], featured: Record<string, Record<string, string>>,
  *   course: {lesson: string, topic: string, chapter: string}[], readings: string[], actors: {name: string}[], programs: {name: string}[],
  *   lessons: {name: string, title: string, steps: number, releasedSteps?: number, levels: number[], levelTitles: string[]}[],
@@ -42,7 +42,7 @@
  * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own, exercise, actors or program.
  * @typedef {{saved?: Saved, folder?: Folder, edits?: import("./work.js").Edits, puzzle?: string, shows?: string[], valency?: boolean,
  *   hidesFigure?: boolean, showsCode?: boolean, question?: Question,
- *   drop?: {name: string, files?: Record<string, string>, remarks?: string[]}}} Link
+ *   lesson?: {name: string, text: string}, drop?: {name: string, files?: Record<string, string>, remarks?: string[]}}} Link
  *   What an address asks for. A figure of the course `shows` the figures with these titles. A `drop` has files when it is new.
  */
 

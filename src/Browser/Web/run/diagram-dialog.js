@@ -1,6 +1,7 @@
 // The space-time diagram of a run, over the whole window.
 import { closingButton, openDialog } from "../base/dialogs.js";
 import { button, download, make, put } from "../base/dom.js";
+import { fileOf, pngOf } from "../base/svg.js";
 import { messageOf } from "../base/words.js";
 
 const PLACE_FOR_DATA = '<script type="application/json" id="data">';
@@ -22,7 +23,9 @@ export async function openDiagram(backend, upTo = {}) {
     const savePage = () => backend.diagramPage().then(
       page => download("diagram.html", page.replace(PLACE_FOR_DATA, () => PLACE_FOR_DATA + data)), error => put(title, messageOf(error)));
     put(title, backend.isLive ? "You are looking at the past. The cluster keeps running." : "The run so far");
-    title.after(button("Save as page", savePage), button("Save as image", async () => download("diagram.png", await diagram.toImage())));
+    const savePng = () => pngOf(diagram.toSvg()).then(image => download("diagram.png", image), error => put(title, messageOf(error)));
+    title.after(button("Save as page", savePage), button("Save as image", savePng),
+      button("Save as SVG", () => download("diagram.svg", fileOf(diagram.toSvg()))));
     if (upTo.isFault || (!upTo.property && diagram.chosen < 0)) diagram.choose(diagram.count - 1, true);
     diagram.focus();
   } catch (error) {

@@ -1,5 +1,6 @@
 // The request that the reader follows: what became of it, and its messages as a space-time diagram.
-import { button, make, put, update } from "../base/dom.js";
+import { button, download, make, put, update } from "../base/dom.js";
+import { fileOf, pngOf } from "../base/svg.js";
 import { LOST } from "../diagram/data.js";
 import { SpaceTimeDiagram } from "../diagram/diagram.js";
 
@@ -45,7 +46,10 @@ export class TrailPane {
     this.#withAkka.addEventListener("change", () => backend.lookAtActors({ ...backend.actorsLook, withAkka: this.#withAkka.checked }));
     const close = button("✕", () => backend.lookAtActors({ ...backend.actorsLook, follows: undefined }), { "aria-label": "Stop following" });
     const akkas = backend.hasAkkasMessages && make("label", {}, this.#withAkka, " Akka's own messages");
-    put(this.element, make("div", { class: "head" }, this.#title, akkas, close), this.#ending, this.#frame);
+    const sheet = () => /** @type {SpaceTimeDiagram} */ (this.#frame.firstChild).toSvg();
+    const savers = make("div", { "class": "joined", "role": "group", "aria-label": "Save the diagram" },
+      button("SVG", () => download("request.svg", fileOf(sheet()))), button("PNG", async () => download("request.png", await pngOf(sheet()))));
+    put(this.element, make("div", { class: "head" }, this.#title, akkas, savers, close), this.#ending, this.#frame);
   }
 
   /** @param {Trail | undefined} trail */

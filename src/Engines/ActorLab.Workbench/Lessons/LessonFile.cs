@@ -65,6 +65,7 @@ internal sealed partial class LessonFile
             Number = NumberOf(Single(head, "number"), 999),
             Nodes = NumberOf(Single(head, "nodes"), 9) ?? LessonPlan.UsualNodes,
             Run = Single(head, "run") is { } run ? [.. Words(run)] : [],
+            RunLine = Single(head, "run")?.Line ?? 0,
             Stage = Single(head, "stage") is { } stage ? PartsIn(stage) : [],
             Names = [.. head.Where(entry => entry.Key == "call").Select(NameOf)],
         };

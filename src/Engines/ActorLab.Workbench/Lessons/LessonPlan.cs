@@ -20,6 +20,9 @@ internal sealed record LessonPlan(string Name, string Title, string Intro, Seq<L
     /// <summary>The scenario that it begins with, as the words after <c>scenario start</c>; empty for none.</summary>
     public Seq<string> Run { get; init; }
 
+    /// <summary>Where the file has its <see cref="Run"/>.</summary>
+    public int RunLine { get; init; }
+
     /// <summary>The parts that Akka's stage shows at first; empty for all. Others appear once a step has highlighted them.</summary>
     public Seq<string> Stage { get; init; }
 
@@ -27,6 +30,10 @@ internal sealed record LessonPlan(string Name, string Title, string Intro, Seq<L
     public Seq<(string Term, string Name)> Names { get; init; }
 
     public IEnumerable<LessonCommand> Commands => Steps.SelectMany(step => step.Commands);
+
+    /// <summary>With those of its buttons.</summary>
+    public IEnumerable<LessonCommand> AllCommands => Commands.Concat(
+        Steps.SelectMany(step => step.Goal?.Buttons ?? []).Select(button => new LessonCommand(button.Line, button.LineNumber)));
 
     /// <summary>A file without levels is one level.</summary>
     public Seq<LessonLevel> Levels

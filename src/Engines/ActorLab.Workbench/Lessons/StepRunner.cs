@@ -43,7 +43,8 @@ internal sealed class StepRunner(ILessonHost host, Action<Output> write, Func<Fu
             if (seen is not { Miss: null })
             {
                 var within = seen is null || command.Repeats ? $" within {Durations.Format(command.Limit)}" : "";
-                Miss($"This step did not come true{within}: {line} {seen?.Miss ?? "did not end"}.");
+                Miss($"This step did not come true{within}: {line} {seen?.Miss ?? "did not end"}."
+                    + (command.LineNumber > 0 && state.Number > 0 ? $" That is line {command.LineNumber} of the lesson." : ""));
                 return;
             }
 

@@ -39,18 +39,19 @@ public sealed class ComponentTests(Browser browser) : IClassFixture<Browser>
     }
 
     [BrowserFact]
-    public async Task The_image_is_an_opaque_PNG()
+    public async Task The_image_is_opaque()
     {
         var page = await browser.Open(Samples.Paxos);
         Assert.True(await page.EvaluateAsync<bool>(
             """
             async () => {
-              const file = await diagram.toImage();
-              const image = await createImageBitmap(file);
+              const image = new Image();
+              image.src = `data:image/svg+xml,${encodeURIComponent(new XMLSerializer().serializeToString(diagram.toSvg()))}`;
+              await image.decode();
               const context = new OffscreenCanvas(image.width, image.height).getContext("2d");
               context.drawImage(image, 0, 0);
               const { data } = context.getImageData(0, 0, image.width, image.height);
-              return file.type === "image/png" && image.width > 500 && data.every((value, i) => i % 4 < 3 || value === 255);
+              return image.width > 500 && data.every((value, i) => i % 4 < 3 || value === 255);
             }
             """));
     }

@@ -1,0 +1,73 @@
+// The ways in which a run or a level leaves the page: a link, an embed, a picture, a video, and the text of an issue.
+import { closingButton } from "../base/dialogs.js";
+import { button, download, make, put } from "../base/dom.js";
+import { fileOf, pngOf } from "../base/svg.js";
+import { messageOf } from "../base/words.js";
+import { pictureOf } from "../run/picture.js";
+import { canFilm, film } from "./film.js";
+import { pack } from "./packing.js";
+
+/**
+ * @typedef {object} Subject
+ * @property {string} title
+ * @property {Element} part Of the page, which its pictures show.
+ * @property {(address: string) => string} [issueOf] Its report in Markdown.
+ * @property {() => void} [play] Sets it going, when a recording begins.
+ */
+
+/** @type {(label: string, text: string, kind: string) => HTMLElement} */
+function copyField(label, text, kind) {
+  const copied = make("span", { "class": "hint", "aria-live": "polite" });
+  const field = make(text.includes("\n") ? "textarea" : "input", { "class": kind, "readonly": "", "aria-label": label, "focus": () => field.select() });
+  const copy = () => navigator.clipboard?.writeText(text).then(() => put(copied, "Copied."), () => field.focus()) ?? field.focus();
+  field.value = text;
+  return make("div", { class: "head" }, field, button("Copy", copy, { "class": "primary", "aria-label": `Copy the ${label.toLowerCase()}` }), copied);
+}
+
+/** @type {(address: string, subject: Subject) => Promise<string>} */
+async function embedOf(address, { title, part }) {
+  const letters = await pack({ title, picture: fileOf(pictureOf(part)), fragment: new URL(address).hash.slice(1) });
+  const src = `${new URL("embed.html", address)}#1/${letters}`;
+  return make("iframe", { src, title, style: "width: 100%; height: 680px; border: 0", loading: "lazy", allow: "clipboard-write" }).outerHTML;
+}
+
+/** @type {(address: string, subject: Subject) => unknown[]} */
+function waysOf(address, subject) {
+  const { title, part, issueOf, play } = subject;
+  const name = title.toLowerCase().replace(/[^\p{L}\d]+/gu, "-").replace(/^-|-$/g, "") || "run";
+  const result = make("div", { class: "stack", role: "status" });
+  const isLocal = ["localhost", "127.0.0.1", "[::1]"].includes(location.hostname);
+  /** @type {(label: string, make: () => unknown) => HTMLElement} */
+  const way = (label, produce) => button(label, async () => {
+    try {
+      put(result, await produce());
+    } catch (error) {
+      put(result, make("p", { class: "bad" }, messageOf(error)));
+    }
+  });
+  /** @param {string} text */
+  function offerIssue(text) {
+    const field = copyField("Issue", text, "text-field");
+    queueMicrotask(() => field.querySelector("button")?.click());
+    return field;
+  }
+  function record() {
+    play?.();
+    film(part, name);
+  }
+  return [
+    copyField("Link", address, "link-field"),
+    isLocal && make("p", { class: "hint" }, "This playground runs on your machine, so others can open its addresses only on their own."),
+    make("div", { class: "buttons" },
+      way("Embed", async () => copyField("HTML", await embedOf(address, subject), "text-field")),
+      issueOf && way("Copy as an issue", () => offerIssue(issueOf(address))),
+      way("Save as SVG", () => download(`${name}.svg`, fileOf(pictureOf(part)))),
+      way("Save as PNG", async () => download(`${name}.png`, await pngOf(pictureOf(part)))),
+      canFilm() && closingButton("Record a video", record)),
+    result,
+  ];
+}
+
+/** @type {(address: Promise<string> | string, subject: Subject) => Promise<unknown>} Gives the controls, or why there is no address. */
+export const takeAlong = (address, subject) =>
+  Promise.resolve(address).then(known => waysOf(known, subject), error => make("p", { class: "bad" }, messageOf(error)));
