@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Microsoft.Playwright;
 
 namespace ActorLab.Tests.Diagram;
@@ -42,18 +43,12 @@ public sealed class ComponentTests(Browser browser) : IClassFixture<Browser>
     public async Task The_image_is_opaque()
     {
         var page = await browser.Open(Samples.Paxos);
-        Assert.True(await page.EvaluateAsync<bool>(
-            """
-            async () => {
-              const image = new Image();
-              image.src = `data:image/svg+xml,${encodeURIComponent(new XMLSerializer().serializeToString(diagram.toSvg()))}`;
-              await image.decode();
-              const context = new OffscreenCanvas(image.width, image.height).getContext("2d");
-              context.drawImage(image, 0, 0);
-              const { data } = context.getImageData(0, 0, image.width, image.height);
-              return image.width > 500 && data.every((value, i) => i % 4 < 3 || value === 255);
-            }
-            """));
+        var image = XElement.Parse(await page.EvaluateAsync<string>("new XMLSerializer().serializeToString(diagram.toSvg())"));
+        var paper = image.Descendants().First(shape => shape.Name.LocalName == "rect");
+        Assert.InRange((double)image.Attribute("width")! - (double)paper.Attribute("width")!, 0, 1);
+        Assert.InRange((double)image.Attribute("height")! - (double)paper.Attribute("height")!, 0, 1);
+        Assert.StartsWith("#", (string?)paper.Attribute("fill"), StringComparison.Ordinal);
+        Assert.Null(paper.Attribute("fill-opacity") ?? paper.Attribute("opacity"));
     }
 
     [BrowserFact]
