@@ -26,10 +26,9 @@ public sealed class PageSpecs(ITestOutputHelper output, PageCount count) : IClas
 
     public static TheoryData<string> Names => [.. Manual.Prepend("README.md")];
 
-    /// <summary>The pages below <c>docs</c>, without the records of decisions.</summary>
+    /// <summary>The pages below <c>docs</c>.</summary>
     internal static IEnumerable<string> Manual => Directory.GetFiles(Path.Combine(Root, "docs"), "*.md", SearchOption.AllDirectories)
-        .Select(file => Path.GetRelativePath(Root, file).Replace('\\', '/'))
-        .Where(name => !name.StartsWith("docs/decisions/", StringComparison.Ordinal)).Order(StringComparer.Ordinal);
+        .Select(file => Path.GetRelativePath(Root, file).Replace('\\', '/')).Order(StringComparer.Ordinal);
 
     [Theory]
     [MemberData(nameof(Names))]

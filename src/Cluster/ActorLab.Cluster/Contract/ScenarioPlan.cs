@@ -12,6 +12,11 @@ namespace ActorLab.Cluster;
 /// Which of its starts while the lab is up, from 1. The roles of each start have addresses of their own, so that nothing reaches
 /// them from a node that has yet to hear of it: after a fresh start that would be word from other disks.
 /// </param>
+/// <remarks>
+/// Algorithms share nodes, so that they can be compared under the same partitions. Nodes get a versioned plan of what runs, because a
+/// command to start or stop could be lost or repeated. Disks are reused only with the same parameters, or roles would keep promises that
+/// they never made.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ScenarioPlan(string Name, IReadOnlyDictionary<string, int> Parameters, int Run = 1, int Start = 1)
 {

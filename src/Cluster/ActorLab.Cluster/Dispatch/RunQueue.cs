@@ -6,7 +6,7 @@ namespace ActorLab.Cluster;
 
 /// <summary>
 /// The actors that a pool thread has woken and will run itself, once the current one returns. A message passes about ten actors
-/// between socket, disk and socket, and waking a thread costs more than most of them do. See docs/decisions/0031-socket-transport.md.
+/// between socket, disk and socket, and waking a thread costs more than most of them do.
 /// </summary>
 internal sealed class RunQueue
 {

@@ -2,7 +2,7 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorLab.Cluster;
 
-/// <summary>What every SQLite file of a lab is checked for before it is used: see decision 14.</summary>
+/// <summary>What every SQLite file of a lab is checked for before it is used: see docs/cluster/lost-disk.md.</summary>
 internal static class SqliteFile
 {
     public static bool HasData(string path) => new FileInfo(path) is { Exists: true, Length: > 0 };

@@ -9,8 +9,12 @@ namespace ActorLab.Cluster;
 
 /// <summary>
 /// The journal of Akka.Persistence.Sql with a short way to SQLite: plain statements on the library's rows. The one event that a disk has
-/// under way is inserted in the journal's actor. The library starts only when some other actor persists an event. See decision 12.
+/// under way is inserted in the journal's actor. The library starts only when some other actor persists an event.
 /// </summary>
+/// <remarks>
+/// The library costs over a third of a single client's write, and almost a fifth of a node's start. Either side can read what the other
+/// wrote. The price is that a node's roles wait for each other's syncs, and that a hanging write ignores <c>call-timeout</c>.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
 {

@@ -5,7 +5,7 @@ using Microsoft.Data.Sqlite;
 
 namespace ActorLab.Cluster;
 
-/// <summary>Checkpoints in a node's SQLite file, in the rows of Akka.Persistence.Sql's snapshot store: see decision 12.</summary>
+/// <summary>Checkpoints in a node's SQLite file, in the rows of Akka.Persistence.Sql's snapshot store.</summary>
 internal sealed class SqliteSnapshots : SnapshotStore
 {
     private const string Matching = """

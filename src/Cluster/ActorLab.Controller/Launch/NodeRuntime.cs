@@ -7,7 +7,7 @@ internal static class NodeRuntime
 {
     /// <summary>
     /// Every client waits while a node collects garbage, so nodes do full collections in the background, unless the user has set
-    /// <c>DOTNET_gcConcurrent</c>. See docs/decisions/0034-node-pauses.md.
+    /// <c>DOTNET_gcConcurrent</c>. New log entries always survive a collection, so a small young generation only means more pauses.
     /// </summary>
     /// <param name="configFile">Of the node.</param>
     /// <param name="isBrief">See <see cref="UpOptions.HasBriefNodes"/>.</param>

@@ -3,6 +3,10 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>Takes a run through its phases: workload and faults, healing, recovery, the last reads, the judges.</summary>
+/// <remarks>
+/// Faults are drawn in advance, so a plan repeats, can be cut down and can be simulated, but cannot aim at the leader. Client and node
+/// draw each operation from the same seed. So operations need no text form, and the client knows what it asked even if the node dies.
+/// </remarks>
 internal sealed class Runner
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(1);

@@ -10,6 +10,11 @@ namespace ActorLab.Programs;
 /// The network between nodes, services and clients. As in Maelstrom, a message meets a cut when it is due, and clients and services are
 /// never cut off. Safe for any thread.
 /// </summary>
+/// <remarks>
+/// Each pipe of a program has a thread, so a blocked one holds up nobody else. Inboxes are bounded, without back pressure, which would
+/// deadlock two nodes that write before they read. Texts are kept in large arrays, because many long-lived objects would add pauses of
+/// the collector to the latencies.
+/// </remarks>
 internal sealed class Router(Latency latency, long seed)
 {
     public const string LinkIsCut = "the link is cut";

@@ -4,8 +4,13 @@ namespace ActorLab.Checking;
 
 /// <summary>
 /// A list that is precompiled with this assembly. A <see cref="List{T}"/> of structs starts as unoptimised code, and most histories
-/// are judged before the runtime replaces it: see docs/decisions/0033-short-runs.md.
+/// are judged before the runtime replaces it.
 /// </summary>
+/// <remarks>
+/// The judge's own map, sort and readers of ordinary events exist for the same reason. <c>--opt-cross-module</c> would grow the
+/// assemblies by half, and still miss sorting and JSON. Only innermost loops have <c>AggressiveOptimization</c>, since every process
+/// compiles those again. <c>DOTNET_JitStdOutFile=jit.txt DOTNET_JitDisasmSummary=1</c> lists what is still compiled at run time.
+/// </remarks>
 internal sealed class PlainList<T>(int capacity = 16)
 {
     private T[] _items = new T[capacity];

@@ -23,6 +23,10 @@ namespace ActorLab.Core;
 /// <para>The fields of a record are its instance fields, of the base first, in the order of their declaration: exactly
 /// those that the compiler's <c>Equals</c> compares. Computed properties have no field and so no part in it. A record
 /// with an <c>Equals</c> of its own is refused, as is every type not named here.</para>
+/// <para>
+/// <c>GetHashCode</c> would differ between processes, and MemoryPack copies the padding of structs, so equal states could be counted
+/// twice. Cases are written by name, so a new case changes no old fingerprint.
+/// </para>
 /// </remarks>
 public static class Canonical
 {

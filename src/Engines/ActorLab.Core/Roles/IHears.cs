@@ -13,6 +13,10 @@ public interface ISharedMessage;
 /// <typeparam name="TState">The role's state.</typeparam>
 /// <typeparam name="TShared">The shared protocol.</typeparam>
 /// <typeparam name="TMessage">The messages of the algorithm.</typeparam>
+/// <remarks>
+/// Tags are assigned by hand: protocols begin at 0, <c>StoreMessage</c> has 20 to 30, and operations 249. Wrapping shared messages in
+/// each algorithm's union would break stored operations, and a common base type would let a role send any algorithm's messages.
+/// </remarks>
 public interface IHears<TState, TShared, TMessage>
     where TState : class
     where TShared : class, ISharedMessage

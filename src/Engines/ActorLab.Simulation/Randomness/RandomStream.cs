@@ -5,8 +5,13 @@ namespace ActorLab.Simulation;
 
 /// <summary>
 /// One stream of random numbers: xoshiro256** 1.0 (Blackman and Vigna, 2018), seeded by SplitMix64. Written out here
-/// because a seed must mean the same run on every system and in every version of .NET; see docs/decisions/0003.
+/// because a seed must mean the same run on every system and in every version of .NET.
 /// </summary>
+/// <remarks>
+/// A stream starts from the first four outputs of SplitMix64 on <c>SplitMix64(seed).next XOR FNV-1a-64(UTF-8 of its name)</c>. Only
+/// integers decide anything, because logarithms differ between libraries. So probabilities have 53 bits, and waits between faults are
+/// uniform.
+/// </remarks>
 public sealed class RandomStream : IChoices
 {
     private ulong _s0;

@@ -2,7 +2,7 @@ namespace ActorLab.Simulation;
 
 /// <summary>
 /// Where the mean of numbers from 0 to 1 lies, after any number of them. The error is that of all moments together: whoever looks after
-/// every run, and stops when the result pleases, is wrong no more often. See docs/decisions/0019.
+/// every run, and stops when the result pleases, is wrong no more often.
 /// </summary>
 /// <param name="counts">How often each number came. They are 0, 1 and what lies between, at equal distances.</param>
 /// <param name="error">How likely the true mean may ever be outside.</param>
@@ -10,6 +10,7 @@ namespace ActorLab.Simulation;
 /// Somebody bets against a mean, at odds that are fair if it is the true one. Then the stake grows to 1/error with probability error at most
 /// (Ville, 1939), and a mean at which it has is ruled out. For a coin the stake is spread over all other coins evenly, which is Robbins's
 /// interval (<i>Statistical Methods Related to the Law of the Iterated Logarithm</i>, 1970): (n + 1) C(n, s) p^s (1 - p)^(n - s) above the error.
+/// For other numbers the stake is spread over 32 bets, so that one suits the variance. Sums are integers, so threads change no digit.
 /// </remarks>
 internal sealed class ConfidenceSequence(IReadOnlyList<double> counts, double error)
 {

@@ -46,9 +46,6 @@ public sealed class DerivedSolutionTests(ITestOutputHelper output)
         if (Requested == All)
         {
             Assert.Empty(listed.Except(derived.Select(one => one.Name)));
-            Assert.Contains(
-                $"| {original} | {derived.Count} | {derived.Count - listed.Count} | {listed.Count} |",
-                await File.ReadAllLinesAsync(Path.Combine(Repository.Root, "docs", "learn", "exercises.md")));
         }
     }
 

@@ -209,11 +209,6 @@ public sealed class GradeTests(ITestOutputHelper output)
         Assert.Equal(mistake.Breaks, caught.Property);
         Assert.InRange(caught.Steps!.Value, 1, 25);
         Assert.Contains(caught.Story, line => line.StartsWith($"{caught.Steps,3} ", StringComparison.Ordinal));
-
-        // The page has the same table.
-        Assert.Contains(
-            $"| {mistake.Task} | {name} | {caught.Property} | {caught.Steps} |",
-            await File.ReadAllLinesAsync(Path.Combine(Architecture.Repository.Root, "docs", "learn", "exercises.md")));
     }
 
     [Theory]

@@ -11,8 +11,12 @@ namespace ActorLab.Cluster;
 
 /// <summary>
 /// Akka remoting on plain sockets. It reads the settings of Akka's DotNetty transport and speaks its wire
-/// format: see docs/decisions/0031-socket-transport.md.
+/// format.
 /// </summary>
+/// <remarks>
+/// DotNetty adds threads, and ends the actor system when a kill interrupts a TLS handshake. A closed socket is reported as Akka's goodbye
+/// packet, since the throttler hides anything else. So a dead peer's endpoints cannot take down its successor's connections.
+/// </remarks>
 internal sealed class SocketTransport : Transport
 {
     private const int MaxConnections = 1024;

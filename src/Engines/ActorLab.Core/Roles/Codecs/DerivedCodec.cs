@@ -8,6 +8,11 @@ namespace ActorLab.Core;
 /// The codec of records that have no serializer attributes. A record is written as its fields in order, an abstract record as a tag and
 /// one of its cases. The cases come from the program's declarations, so bytes can choose among them but never name a type.
 /// </summary>
+/// <remarks>
+/// Cases are numbered from 64, or from 160 for a shared protocol, of which a role can hear only one. Constructors do not run, so they
+/// validate nothing. A source generator would need <c>partial</c> everywhere. The classics keep their attributes, for speed and fixed
+/// tags.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class DerivedCodec
 {
