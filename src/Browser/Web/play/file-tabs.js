@@ -4,7 +4,7 @@ import { button, make, update } from "../base/dom.js";
 /** @typedef {{path: string, isChanged: boolean, errors: number, warnings: number}} TabbedFile */
 
 /** @type {(path: string, paths: string[]) => string} The file's name, with as many folders as tell it from the others. */
-export function shortNameOf(path, paths) {
+function shortNameOf(path, paths) {
   const names = path.split("/");
   const endings = names.map((_, count) => names.slice(-1 - count).join("/"));
   return endings.find(ending => !paths.some(other => other !== path && `/${other}`.endsWith(`/${ending}`))) ?? path;

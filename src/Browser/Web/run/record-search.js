@@ -12,7 +12,7 @@ const KINDS = { requests: "Requests", troubles: "What went wrong", own: "Message
 const TYPING_MS = 250;
 
 /** @type {(backend: Backend, line: RecordLine) => Promise<void>} */
-export async function goToLine(backend, { hop, moment, step }) {
+async function goToLine(backend, { hop, moment, step }) {
   backend.pause();
   await backend.lookAtActors({ ...backend.actorsLook, node: undefined, actor: undefined, follows: hop || undefined });
   if (moment !== undefined && backend.frame?.play) await backend.tryTo({ do: "go-to-step", moment, step });
