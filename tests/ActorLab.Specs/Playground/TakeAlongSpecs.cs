@@ -64,6 +64,27 @@ public sealed class TakeAlongSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    public async Task A_masked_secret_that_a_program_has_thrown_reaches_neither_an_issue_nor_an_embed()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open(ServedSite.LinkTo("""
+            {"saved": {"setup": {"name": "akka"}}, "folder": {"kind": "program", "name": "dropped"},
+             "edits": {"Program.cs": "throw new System.Exception(\"Server=db;Password=Tr0ub4dor\");"}}
+            """));
+        await page.Shows(".editor .view-lines", "Tr0ub4dor");
+        await page.Press("Run");
+        await page.Shows("run-view .centre", "Tr0ub4dor");
+        await using var blog = await Blog(await EmbedOf(page));
+        await page.Press("Copy as an issue");
+        var issue = await page.InputValueAsync("textarea.text-field");
+        Assert.Contains("nodes = 1", issue, StringComparison.Ordinal);
+        Assert.DoesNotContain("Tr0ub4dor", issue, StringComparison.Ordinal);
+
+        await page.GotoAsync(blog.Urls.First());
+        Assert.DoesNotContain("Tr0ub4dor", await page.FrameLocator("iframe").Locator("button").InnerHTMLAsync(), StringComparison.Ordinal);
+    }
+
+    [ProgramFact("chromium", "chromium")]
     public async Task A_run_is_saved_as_pictures_and_a_video_and_its_issue_has_its_faults()
     {
         await using var site = await ServedSite.Start();

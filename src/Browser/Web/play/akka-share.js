@@ -60,7 +60,8 @@ export async function openAkkaShare(backend, panel, saved) {
       steps.hidden = !traceHash || masked.size > 0;
       const sent = edits && withMasks(edits, [...masked]);
       put(settings, sent && settingsIn(sent));
-      const link = await takeRunAlong(backend, { saved: { ...saved, setup: { ...saved.setup, hocon } }, folder, edits: sent });
+      const hasSecrets = masked.size > 0 || hocon?.includes("***");
+      const link = await takeRunAlong(backend, { saved: { ...saved, setup: { ...saved.setup, hocon } }, folder, edits: sent }, hasSecrets);
       if (choice === choices) put(field, link);
     };
     await showLink();

@@ -12,9 +12,10 @@ async function read() {
   if (isFigure) return { image: `read/docs/figures/${name}.svg`, title: name, opens: `?embed#figure/${name}` };
   const { picture, title, fragment } = kind === "1" ? JSON.parse(await inflate(name)) ?? {} : {};
   if (![picture, title, fragment].every(text => typeof text === "string")) throw new Error(DAMAGED);
-  return { image: imageAddressOf(picture), title, opens: `?framed#${fragment}` };
+  return { image: picture && imageAddressOf(picture), title, opens: `?framed#${fragment}` };
 }
 
 read().then(({ image, title, opens }) => {
-  document.body.append(button([make("img", { src: image, alt: title }), make("span", {}, "▶ Run it")], () => location.replace(`./${opens}`)));
+  const still = image ? make("img", { src: image, alt: title }) : make("p", {}, title);
+  document.body.append(button([still, make("span", {}, "▶ Run it")], () => location.replace(`./${opens}`)));
 }).catch(error => document.body.append(make("p", { role: "alert" }, messageOf(error))));

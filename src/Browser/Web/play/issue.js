@@ -4,6 +4,7 @@ import { AKKA, index } from "./site.js";
 import { withoutRemoved } from "./work.js";
 
 /** @typedef {import("./engine-backend.js").EngineBackend} Backend */
+/** @typedef {import("./types.js").Link} Link */
 
 /** @type {Record<string, string>} */
 const LANGUAGES = { cs: "csharp", csproj: "xml", props: "xml", json: "json", hocon: "hocon", conf: "hocon" };
@@ -38,23 +39,44 @@ function stepsOf({ frame, moves }) {
     .flatMap(match => match && Number(match[1]) <= (frame?.now ?? 0) ? [`${(Number(match[1]) / 1e6).toFixed(3)} s  ${match[2]}`] : []);
 }
 
+/** @type {(backend: Backend, link: Link) => string} A program has its own nodes and data, whatever the values of its run say. */
+function subjectOf({ about, frame }, { saved, folder }) {
+  const { name, values = {}, seed, faults = "none" } = saved?.setup ?? {};
+  const isProgram = name === AKKA && folder;
+  return fenced([
+    folder?.name ?? name,
+    name === AKKA ? `Akka.NET ${index.akkaVersion}` : about?.paper,
+    about?.givesUp && `Wrong on purpose. It ignores this rule: ${about.givesUp}`,
+    ...isProgram ? [frame && `nodes = ${frame.nodes.length}`] : Object.entries(values).map(([key, value]) => `${key} = ${value}`),
+    seed && `seed = ${seed}`,
+    faults !== "none" && `faults = ${faults}`,
+  ].filter(Boolean).join("\n"));
+}
+
+/** @type {(backend: Backend, link: Link) => string[]} */
+function faultsOf(backend, { saved }) {
+  const steps = stepsOf(backend);
+  const shown = steps.length > MAX_STEPS ? [...steps.slice(0, MAX_STEPS), "… and more, which the link has"] : steps;
+  const parts = (saved?.setup.faults ?? "none") === "none" ? [] : ["Random faults, which the seed above decides."];
+  if (steps.length > 0) parts.push(fenced(shown.join("\n")));
+  return parts.length > 0 ? parts : ["None."];
+}
+
 /**
  * @param {Backend} backend
- * @param {import("./types.js").Link} link What its address holds, so with secrets masked.
+ * @param {Link} link What its address holds, so with secrets masked.
+ * @param {boolean} [hasSecrets] Then the run's own words may repeat them.
  * @returns {(address: string) => string}
  */
-export const issueFor = (backend, { saved, folder, edits = {} }) => address => {
-  const { name, values = {}, seed, faults = "none", hocon } = saved?.setup ?? {};
-  const steps = stepsOf(backend);
-  const files = Object.entries(withoutRemoved(edits));
-  const settings = [...Object.entries(values).map(([key, value]) => `${key} = ${value}`), seed && `seed = ${seed}`, faults !== "none" && `faults = ${faults}`];
+export const issueFor = (backend, link, hasSecrets) => address => {
+  const files = Object.entries(withoutRemoved(link.edits ?? {}));
+  const hocon = link.saved?.setup.hocon;
   return [
     `[Open this run in the ActorLab playground](${address})`,
-    `### What went wrong, at ${backend.frame?.play?.name ?? "the start"}`, troublesOf(backend),
-    "### What ran", fenced([folder?.name ?? name, name === AKKA ? `Akka.NET ${index.akkaVersion}` : backend.about?.paper, ...settings].filter(Boolean).join("\n")),
-    hocon && fenced(hocon, "hocon"),
-    "### Faults and commands",
-    steps.length > 0 ? fenced([...steps.slice(0, MAX_STEPS), steps.length > MAX_STEPS && "… and more, which the link has"].filter(Boolean).join("\n")) : "None.",
+    `### What went wrong, at ${backend.frame?.play?.name ?? "the start"}`,
+    hasSecrets ? "Say here what happened. The run's messages are left out, because they may repeat a masked secret." : troublesOf(backend),
+    "### What ran", subjectOf(backend, link), hocon && fenced(hocon, "hocon"),
+    "### Faults and commands", ...faultsOf(backend, link),
     "### Code",
     files.length === 0 && "It is the playground's own, unchanged. The link shows it.",
     ...files.map(([path, text]) => `\`${path}\`\n${fenced(text, LANGUAGES[path.replace(/.*\./, "")])}`),

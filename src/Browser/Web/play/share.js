@@ -20,11 +20,17 @@ async function saveSchedule(backend, note) {
   }
 }
 
-/** @type {(backend: Backend, link: import("./types.js").Link) => Promise<unknown>} The ways in which the open run can be taken along. */
-export function takeRunAlong(backend, link) {
+/**
+ * The ways in which the open run can be taken along.
+ * @param {Backend} backend
+ * @param {import("./types.js").Link} link
+ * @param {boolean} [hasSecrets] The link masks some. The program may have printed them, in any form.
+ */
+export function takeRunAlong(backend, link, hasSecrets) {
   const part = /** @type {Element} */ (document.querySelector("main > :not([hidden]) > run-view"));
   const play = () => link.saved?.setup.steered || backend.playback.play();
-  return takeAlong(addressOf(link), { title: document.title.replace(/ · .*/, ""), part, issueOf: issueFor(backend, link), play });
+  const title = document.title.replace(/ · .*/, "");
+  return takeAlong(addressOf(link), { title, part, hasSecrets, issueOf: issueFor(backend, link, hasSecrets), play });
 }
 
 /** @type {(backend: Backend, source: import("./code.js").RunCode, hidesFigure: boolean) => Promise<void>} */

@@ -11,9 +11,12 @@ import { pack } from "./packing.js";
  * @typedef {object} Subject
  * @property {string} title
  * @property {Element} part Of the page, which its pictures show.
+ * @property {boolean} [hasSecrets] Then that part may show them.
  * @property {(address: string) => string} [issueOf] Its report in Markdown.
  * @property {() => void} [play] Sets it going, when a recording begins.
  */
+
+const SECRETS_MAY_SHOW = "What the program has printed may repeat a masked secret, so an embed and an issue leave it out. Pictures and videos show it.";
 
 /** @type {(label: string, text: string, kind: string) => HTMLElement} */
 function copyField(label, text, kind) {
@@ -25,15 +28,15 @@ function copyField(label, text, kind) {
 }
 
 /** @type {(address: string, subject: Subject) => Promise<string>} */
-async function embedOf(address, { title, part }) {
-  const letters = await pack({ title, picture: fileOf(pictureOf(part)), fragment: new URL(address).hash.slice(1) });
+async function embedOf(address, { title, part, hasSecrets }) {
+  const letters = await pack({ title, picture: hasSecrets ? "" : fileOf(pictureOf(part)), fragment: new URL(address).hash.slice(1) });
   const src = `${new URL("embed.html", address)}#1/${letters}`;
-  return make("iframe", { src, title, style: "width: 100%; height: 680px; border: 0", loading: "lazy", allow: "clipboard-write" }).outerHTML;
+  return make("iframe", { src, title, style: "width: 100%; height: 800px; border: 0", loading: "lazy", allow: "clipboard-write" }).outerHTML;
 }
 
 /** @type {(address: string, subject: Subject) => unknown[]} */
 function waysOf(address, subject) {
-  const { title, part, issueOf, play } = subject;
+  const { title, part, hasSecrets, issueOf, play } = subject;
   const name = title.toLowerCase().replace(/[^\p{L}\d]+/gu, "-").replace(/^-|-$/g, "") || "run";
   const result = make("div", { class: "stack", role: "status" });
   const isLocal = ["localhost", "127.0.0.1", "[::1]"].includes(location.hostname);
@@ -58,6 +61,7 @@ function waysOf(address, subject) {
   return [
     copyField("Link", address, "link-field"),
     isLocal && make("p", { class: "hint" }, "This playground runs on your machine, so others can open its addresses only on their own."),
+    hasSecrets && make("p", { class: "warn" }, SECRETS_MAY_SHOW),
     make("div", { class: "buttons" },
       way("Embed", async () => copyField("HTML", await embedOf(address, subject), "text-field")),
       issueOf && way("Copy as an issue", () => offerIssue(issueOf(address))),

@@ -5,7 +5,7 @@ import { ornamentsOf } from "./picture-ornaments.js";
 
 /** Controls, and panels that are not a part of the picture. */
 const LEFT_OUT = ".words, .foot, .steer, .branches, .goal-moves, .rules, .joined, .widener, .centre > .hint, .more, nav, [role=alert], input, "
-  + "run-cluster > .head, run-code, akka-code, akka-settings, .editor, details:not([open]) > :not(summary)";
+  + ".head > button, .buttons, run-cluster > .head, run-code, akka-code, akka-settings, .editor, details:not([open]) > :not(summary)";
 const MARGIN = 12;
 /** Those of an SVG in the page, which gets them from style sheets. */
 const PRESENTATION = ["stroke-width", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "opacity", "font-size", "font-weight", "font-family",
@@ -114,7 +114,8 @@ function partsOf(element, sight) {
     hasBox && frames.map(frame => frameOf(frame, style)), ornamentsOf(element, box, style),
     [...element.childNodes].map(child => child instanceof Element ? partsOf(child, inner) : child instanceof Text && write(child)),
   ];
-  return Number(style.opacity) < 1 ? draw("g", { opacity: style.opacity }, parts) : parts;
+  const effects = { opacity: Number(style.opacity) < 1 && style.opacity, filter: style.filter.includes("grayscale") && "url(#grey)" };
+  return effects.opacity || effects.filter ? draw("g", effects, parts) : parts;
 }
 
 /** @type {(part: Element, size?: {width: number, height: number}) => SVGElement} Without a size, it has all but the controls at its foot. */
@@ -123,7 +124,8 @@ export function pictureOf(part, size) {
   const { backgroundColor, fontFamily } = getComputedStyle(document.body);
   const { x, y, width, height } = box;
   const paper = draw("rect", { x: x - 1, y: y - 1, width: width + 3, height: height + 3, ...paintOf("fill", backgroundColor) });
-  return sheetOf(box, paper, draw("g", { "font-family": fontFamily }, partsOf(part, part.getBoundingClientRect())));
+  const grey = draw("filter", { id: "grey" }, draw("feColorMatrix", { type: "saturate", values: 0 }));
+  return sheetOf(box, grey, paper, draw("g", { "font-family": fontFamily }, partsOf(part, part.getBoundingClientRect())));
 }
 
 /** @param {Element} part */
