@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorLab.BrowserBank;
 using ActorLab.Cluster;
-using ActorLab.Console;
 
 namespace ActorLab.Playground;
 

@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using ActorLab.Exercises;
 using ActorLab.Lab;
-using ActorLab.Tests.Architecture;
 using Xunit.Abstractions;
 
 namespace ActorLab.Tests.Lab;
