@@ -82,7 +82,8 @@ public sealed class BlockingCallTests
     [InlineData("Say(new ValueTask<int>(Failing()).Result);", "FormatException")]
     [InlineData("Later.Wait(new CancellationToken(true));", "OperationCanceledException")]
     [InlineData("new SemaphoreSlim(0).Wait(new CancellationToken(true));", "OperationCanceledException")]
-    [InlineData("""using var s = ActorSystem.Create("test"); Inbox.Create(s).Receive(TimeSpan.FromMilliseconds(1));""", "TimeoutException")]
+    // Akka's inbox can miss a deadline that is due just as it gets the request, so this one is not the shortest.
+    [InlineData("""using var s = ActorSystem.Create("test"); Inbox.Create(s).Receive(TimeSpan.FromSeconds(0.3));""", "TimeoutException")]
     [InlineData("Thread.Sleep(-2);", "ArgumentOutOfRangeException")]
     [InlineData("var c = new BlockingCollection<int>(); Later.ContinueWith(_ => c.CompleteAdding()); c.Take();",
         "InvalidOperationException")]
