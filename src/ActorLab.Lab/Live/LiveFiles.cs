@@ -9,7 +9,7 @@ internal static class LiveFiles
     private const string Nothing = "default-src 'none'; base-uri 'none'; form-action 'none'";
 
     /// <summary>With Trusted Types required and no policy to make any, the browser refuses to parse any string as markup.</summary>
-    private const string Policy = $"{Nothing}; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+    private const string Policy = $"{Nothing}; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; "
         + "require-trusted-types-for 'script'; trusted-types 'none'";
 
     private static readonly WebBundler Bundler = new(Read);
