@@ -1,6 +1,6 @@
 // Records a part of the page as a video, while the reader goes on with the run.
 import { button, download, make, put } from "../base/dom.js";
-import { paint } from "../base/svg.js";
+import { paint } from "../base/pixels.js";
 import { boxOf, pictureOf } from "../run/picture.js";
 
 const MAX_SECONDS = 120;

@@ -1,7 +1,8 @@
 // The ways in which a run or a level leaves the page: a link, an embed, a picture, a video, and the text of an issue.
 import { closingButton } from "../base/dialogs.js";
 import { button, download, make, put } from "../base/dom.js";
-import { fileOf, pngOf } from "../base/svg.js";
+import { pngOf } from "../base/pixels.js";
+import { fileOf } from "../base/svg.js";
 import { messageOf } from "../base/words.js";
 import { pictureOf } from "../run/picture.js";
 import { canFilm, film } from "./film.js";

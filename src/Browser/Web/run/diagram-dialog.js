@@ -1,7 +1,8 @@
 // The space-time diagram of a run, over the whole window.
 import { closingButton, openDialog } from "../base/dialogs.js";
 import { button, download, make, put } from "../base/dom.js";
-import { fileOf, pngOf } from "../base/svg.js";
+import { pngOf } from "../base/pixels.js";
+import { fileOf } from "../base/svg.js";
 import { messageOf } from "../base/words.js";
 
 const PLACE_FOR_DATA = '<script type="application/json" id="data">';

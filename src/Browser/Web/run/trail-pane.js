@@ -1,6 +1,7 @@
 // The request that the reader follows: what became of it, and its messages as a space-time diagram.
 import { button, download, make, put, update } from "../base/dom.js";
-import { fileOf, pngOf } from "../base/svg.js";
+import { pngOf } from "../base/pixels.js";
+import { fileOf } from "../base/svg.js";
 import { LOST } from "../diagram/data.js";
 import { SpaceTimeDiagram } from "../diagram/diagram.js";
 
