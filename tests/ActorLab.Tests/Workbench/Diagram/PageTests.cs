@@ -15,9 +15,10 @@ public sealed partial class PageTests
     [Trait("Tier", "Weekly")]
     public void The_page_needs_nothing_from_outside()
     {
-        // SVG's namespace is a name, and nothing loads it. An address that begins with # is within the page.
-        var page = Page(Samples.Raft).Replace("createElementNS(\"http://www.w3.org/2000/svg\"", "", StringComparison.Ordinal);
-        Assert.DoesNotMatch(@"(src|href)\s*=|url\([^#]|@import|https?://|fetch\(|XMLHttpRequest|WebSocket|import\s*\(", WithoutData(page));
+        // SVG's namespace is a name, and nothing loads it. The clip path of a saved picture is within that picture.
+        var page = Page(Samples.Raft).Replace("createElementNS(\"http://www.w3.org/2000/svg\"", "", StringComparison.Ordinal)
+            .Replace("url(#${id})", "", StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"(src|href)\s*=|url\(|@import|https?://|fetch\(|XMLHttpRequest|WebSocket|import\s*\(", WithoutData(page));
         Assert.Contains("default-src 'none'", page, StringComparison.Ordinal);
     }
 
