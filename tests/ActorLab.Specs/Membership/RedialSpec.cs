@@ -43,6 +43,24 @@ public sealed class RedialSpec(ITestOutputHelper output)
         Assert.True(Redials(spec) > before, "it did not heal by itself");
     }
 
+    /// <summary>Where it knows of no cut, a node waits ten times <c>redial-after</c>, which is longer than <see cref="Soon"/>.</summary>
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_cut_between_two_probes_counts_too()
+    {
+        var settings = new Dictionary<string, string>(Options.Settings) { ["actorlab.links.redial-after"] = "5s" };
+        await using var spec = await LabSpec.Start(output, Options with { Settings = settings });
+        await Deafen(spec[n1], to: spec[n3], Blackhole.Instance);
+        await Deafen(spec[n2], to: spec[n3], Blackhole.Instance);
+        await spec.Crash(n3);
+        await spec.Restart(n3);
+        await CallsInVain(spec[n3]);
+
+        await spec.Isolate(n3);
+        await spec.Heal(); // which also ends the deafness
+
+        await spec.AwaitLinks(Soon);
+    }
+
     [Fact(Timeout = LabSpec.Limit)]
     public async Task A_link_that_carries_one_direction_only_is_mended()
     {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Akka.Actor;
 using Akka.Event;
 using Akka.Remote;
@@ -21,6 +22,7 @@ public sealed class LinkControl
     private readonly TraceRing _trace;
     private readonly ILoggingAdapter _log;
     private readonly Dictionary<NodeId, Direction?> _cut = [];
+    private readonly ConcurrentDictionary<NodeId, bool> _changedCuts = [];
     private FaultPlan _plan = FaultPlan.None;
     private LinkLines? _lines;
     private long _refused;
@@ -48,7 +50,10 @@ public sealed class LinkControl
     public long Redials => Interlocked.Read(ref _redials);
 
     /// <summary>Whether the plan in force cuts a direction of the link: a connection wants both to be made.</summary>
-    internal bool IsCut(NodeId peer) => DirectionOf(Plan, peer) is not null;
+    private bool IsCut(NodeId peer) => DirectionOf(Plan, peer) is not null;
+
+    /// <summary>Whether the link was cut at any moment since the last call. The shortest cut can swallow a handshake.</summary>
+    internal bool WasCutSinceLastCall(NodeId peer) => _changedCuts.TryRemove(peer, out _) || IsCut(peer);
 
     /// <summary>
     /// Gives up all connections with a peer, also those that are being made, and lets the peer know where that is possible:
@@ -192,6 +197,7 @@ public sealed class LinkControl
         }
 
         _cut[peer] = cut;
+        _changedCuts[peer] = true;
     }
 
     private async Task CommandAsync(SetThrottle command)

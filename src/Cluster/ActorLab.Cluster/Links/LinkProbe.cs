@@ -84,7 +84,7 @@ internal sealed class LinkProbe : ReceiveActor, IWithTimers
                 doubt.Excuse(now);
             }
 
-            if (doubt.IsDue(now, _links.IsCut(peer), _heard.Hears(peer), _hearUs.Contains(peer)))
+            if (doubt.IsDue(now, _links.WasCutSinceLastCall(peer), _heard.Hears(peer), _hearUs.Contains(peer)))
             {
                 Redial(peer, doubt.Redials);
             }
