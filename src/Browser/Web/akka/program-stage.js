@@ -4,6 +4,7 @@ import { button, calm, draw, make, put, update } from "../base/dom.js";
 import { around, Floor } from "../stage/geometry.js";
 import { addKnife } from "../stage/knife.js";
 import { divideOf } from "../stage/layout.js";
+import { shrinkToFit, sizeIn } from "../stage/measure.js";
 import { arrowhead, Messages } from "../stage/messages.js";
 import { discIn, discOf } from "./glance.js";
 import { standingOf } from "./node-card.js";
@@ -137,18 +138,12 @@ export class ProgramStage extends HTMLElement {
     const room = JSON.stringify([this.offsetWidth, this.offsetHeight, sizes, sides]);
     if (room !== this.#fittedFor) this.#sizes = sizes.slice(this.clientWidth < 520 ? -1 : 0);
     this.#fittedFor = room;
-    this.#cast.className = `cast ${this.#sizes[0]}`;
-    while (this.#sizes.length > 1 && (this.scrollHeight > this.clientHeight + 1 || this.scrollWidth > this.clientWidth + 1)) {
-      this.#sizes.shift();
-      this.#cast.className = `cast ${this.#sizes[0]}`;
-    }
+    this.#sizes = shrinkToFit(this, this.#cast, this.#sizes);
   }
 
   /** @type {(element: Element) => Size} */
   #sizeOf(element) {
-    const scene = this.#scene.getBoundingClientRect();
-    const { x, y, width, height } = element.getBoundingClientRect();
-    return { x: x - scene.x + width / 2, y: y - scene.y + height / 2, width, height };
+    return sizeIn(element, this.#scene.getBoundingClientRect());
   }
 
   /** @param {ShownHop[]} hops */

@@ -4,6 +4,7 @@ import { calm, draw, make, update } from "../base/dom.js";
 import { counted } from "../base/words.js";
 import { addKnife } from "../stage/knife.js";
 import { divideOf } from "../stage/layout.js";
+import { sizeIn } from "../stage/measure.js";
 import { Heartbeats } from "./heartbeats.js";
 import { NodeCard } from "./node-card.js";
 import { heldValue, showOnly, singletonPart } from "./parts.js";
@@ -104,8 +105,8 @@ export class AkkaStage extends HTMLElement {
   #places() {
     const origin = this.#scene.getBoundingClientRect();
     return [...this.#cards].map(([node, card]) => {
-      const { x, y, width, height } = card.element.getBoundingClientRect();
-      return { node, x: x - origin.x + width / 2, y: y - origin.y + height / 2, top: y - origin.y };
+      const { x, y, height } = sizeIn(card.element, origin);
+      return { node, x, y, top: y - height / 2 };
     });
   }
 

@@ -8,6 +8,7 @@ import { inksOf } from "./inks.js";
 import { addKnife } from "./knife.js";
 import { arrange, shapeOf, sizesFor } from "./layout.js";
 import { logWindowOf } from "./log.js";
+import { shrinkToFit, sizeIn } from "./measure.js";
 import { arrowhead, Messages } from "./messages.js";
 import { outcomesOf } from "./outcomes.js";
 import { Overlay } from "./overlay.js";
@@ -133,7 +134,7 @@ export class ActorStage extends HTMLElement {
     this.#forks.show(view.actors, this.#width);
     update(this.#outcomes, view.outcomes, () => view.outcomes && outcomesOf(view.outcomes));
     for (const actor of view.actors) drawActor(this.#cardOf(actor), actor, style);
-    this.#fit();
+    this.#sizes = shrinkToFit(this, this.#cast, this.#sizes.length > 0 ? this.#sizes : sizesFor(this.#width));
     this.#measure(view);
     /** @type {(from: string, to: string) => import("./geometry.js").Curve | undefined} */
     const route = (from, to) => this.#route(from, to);
@@ -141,16 +142,6 @@ export class ActorStage extends HTMLElement {
     this.#messages.numberName = view.numberName;
     this.#messages.show(this.#motion.flights, inksOf(view.actors), route);
     this.#move();
-  }
-
-  /** Takes the largest size at which the stage need not scroll. */
-  #fit() {
-    if (this.#sizes.length === 0) this.#sizes = sizesFor(this.#width);
-    this.#cast.className = `cast ${this.#sizes[0]}`;
-    while (this.#sizes.length > 1 && (this.scrollHeight > this.clientHeight + 1 || this.scrollWidth > this.clientWidth + 1)) {
-      this.#sizes.shift();
-      this.#cast.className = `cast ${this.#sizes[0]}`;
-    }
   }
 
   /**
@@ -169,10 +160,7 @@ export class ActorStage extends HTMLElement {
   #measure({ actors }) {
     const scene = this.#scene.getBoundingClientRect();
     /** @param {Element} element */
-    function sizeOf(element) {
-      const { x, y, width, height } = element.getBoundingClientRect();
-      return { x: x - scene.x + width / 2, y: y - scene.y + height / 2, width, height };
-    }
+    const sizeOf = element => sizeIn(element, scene);
     /** @param {string} selector */
     const sizesOf = selector => [...this.#cast.querySelectorAll(selector)].map(sizeOf);
     this.#placed = actors.map(actor => {
