@@ -120,6 +120,13 @@ public sealed class GoalTests
     }
 
     [Fact]
+    public void Parameters_beside_those_of_the_mutant_are_refused()
+    {
+        Start("pacelc", ChosenTwice.Replace("--set", "--as-caught --set", StringComparison.Ordinal));
+        Assert.Contains("so leave out --set", Send("run").ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Undoing_uses_up_no_branches_and_a_refused_move_is_none()
     {
         Pose(ChosenTwice);

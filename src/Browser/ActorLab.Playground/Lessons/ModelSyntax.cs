@@ -73,6 +73,11 @@ internal static class ModelSyntax
         var family = CheckFamily.Find(algorithms, c.Text("name"));
         if (c.Flag("as-caught"))
         {
+            if (c.TextOrNull("set") is not null)
+            {
+                throw new BadInput("--as-caught chooses the parameters, so leave out --set.");
+            }
+
             var setting = algorithms.Mutants.FirstOrDefault(mutant => mutant.Family.Name == family.Name)?.Check
                 ?? throw new BadInput($"{family.Name} is not a mutant that the checker catches, so leave out --as-caught.");
             return new Setup(family.Name, true, setting.Values.ToDictionary())
