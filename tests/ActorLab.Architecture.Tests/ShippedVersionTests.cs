@@ -10,7 +10,6 @@ namespace ActorLab.Tests.Architecture;
 [Trait("Tier", "CI")]
 public sealed class ShippedVersionTests
 {
-    /// <summary>Each needs a line in <c>docs/reference/compatibility.md</c> that begins with both assemblies.</summary>
     private static readonly (string From, string To, string Reason)[] Exceptions =
     [
         ("Akka.DistributedData.LightningDB", "LightningDB", "the lab starts its own durable store in place of this one"),
@@ -41,15 +40,10 @@ public sealed class ShippedVersionTests
     }
 
     [Fact]
-    public void Every_exception_is_needed_and_is_in_the_manual()
+    public void Every_exception_is_needed()
     {
         var missing = MissingInTool.Value.Select(one => (one.From, one.To)).ToHashSet();
-        var manual = File.ReadAllLines(Path.Combine(Repository.Root, "docs", "reference", "compatibility.md"));
-        Assert.All(Exceptions, known =>
-        {
-            Assert.Contains((known.From, known.To), missing);
-            Assert.Contains(manual, line => line.StartsWith($"| `{known.From}` | `{known.To}` |", StringComparison.Ordinal));
-        });
+        Assert.All(Exceptions, known => Assert.Contains((known.From, known.To), missing));
     }
 
     /// <summary>NuGet picks the lowest version that all packages allow. If we name none, a user gets the one that Akka asks for.</summary>

@@ -4,6 +4,11 @@ using ActorLab.Specs.Playground;
 namespace ActorLab.Specs.ThreeHosts;
 
 /// <summary>Akka decides the same in the browser, on the simulated machine and on processes.</summary>
+/// <remarks>
+/// Each script states who downs whom and which members are left. The leader and the winner of a tie go by the lowest address, so in all
+/// three places the addresses rise from n1 on. Four timers of 1 s lie between a fault and a decision, and each can be at any phase: the
+/// heartbeat, the check for unreachable members, gossip, and the resolver's tick. So the times may differ by 4 s.
+/// </remarks>
 public sealed class ThreeHostsSpecs(ITestOutputHelper output)
 {
     /// <summary>

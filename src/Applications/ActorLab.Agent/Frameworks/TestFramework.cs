@@ -50,6 +50,11 @@ internal sealed class TestResults
 }
 
 /// <summary>Finds and runs the tests of a project through the runner of its own framework.</summary>
+/// <remarks>
+/// Frameworks are driven by reflection, since each project brings its own version. The adapters of <c>dotnet test</c> start processes and
+/// load contexts that a simulation cannot follow. Mailboxes keep their throughput, because a throughput of 1 fails tests that always pass
+/// in reality.
+/// </remarks>
 internal static class TestFramework
 {
     /// <summary>The assembly by which each framework is known, and the way to list its tests.</summary>

@@ -11,6 +11,11 @@ namespace ActorLab.Agent;
 #endif
 
 /// <summary>The inspector of any actor system, an application's or the lab's own: the routes under <c>/akka/</c>.</summary>
+/// <remarks>
+/// A snapshot reads the fields of Akka's own actors, without sending a message or starting a timer. The private members behind it are the
+/// rows of <c>Compatibility/Inspected</c>. If a version of Akka.NET lacks one, that part stays blank and the node runs on. Akka announces
+/// no recovery, so the next snapshot notices it, and its sequence number can include later events.
+/// </remarks>
 internal sealed class AkkaView
 {
     private const int MaxKept = 1_000;

@@ -3,6 +3,10 @@ using ActorLab.Seeded;
 namespace ActorLab.Agent;
 
 /// <summary>Decides which calls of the user's code a story tells, and which methods of libraries report their start.</summary>
+/// <remarks>
+/// A task is never awaited for its result, because a continuation could be a step. Listening to <c>Activity</c> or
+/// <c>DiagnosticSource</c> would be simpler than probes, but it makes libraries draw ids and add headers, and so changes the run.
+/// </remarks>
 internal static class CallProbes
 {
     public const string RedisAsks = "ExecuteAsync", RedisWaits = "ExecuteSync", ObserverFails = "OnError";

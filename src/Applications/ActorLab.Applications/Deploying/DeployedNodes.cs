@@ -9,6 +9,10 @@ namespace ActorLab.Applications;
 /// <summary>
 /// An application as the runner sees it: a fixed set of places, behind which an <see cref="Orchestrator"/> changes the hosts.
 /// </summary>
+/// <remarks>
+/// If every new node had a new name, shrinking one deployment away would change what later faults strike. So a place's two hosts take
+/// turns. That leaves out simultaneous joins, a partition between a node and its successor, and a third address.
+/// </remarks>
 internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
 {
     public const string FreshJoins = "A Fresh Node Joins";

@@ -7,6 +7,10 @@ using ActorLab.Seeded;
 namespace ActorLab.Applications;
 
 /// <summary>Takes the inspector's snapshots between the steps of a run: after each line of its trace, and at regular times.</summary>
+/// <remarks>
+/// One more subscription would change the run of a seed. So the history has only events that the agent sees anyway, and restarts by a
+/// supervisor are not among them.
+/// </remarks>
 internal sealed class StageRecorder
 {
     private const long PeriodMicros = 500_000;

@@ -9,6 +9,10 @@ namespace ActorLab.Applications;
 /// <param name="departures">Those of the whole schedule.</param>
 /// <param name="run">Runs the test with some departures, and records a trace if asked to.</param>
 /// <param name="endsAlike">Whether a run ends as the whole schedule's did.</param>
+/// <remarks>
+/// A random schedule differs from a passing one in hundreds of places, and explains nothing. Delta debugging usually leaves one
+/// departure, which gives the two sides of the race. Starting with few delays is the idea of Emmi, Qadeer and Rakamaric (2011).
+/// </remarks>
 internal sealed class ScheduleShrinker(
     IEnumerable<Departure> departures, Func<Departure[], bool, Task<TestOutcome>> run, Func<TestOutcome, bool> endsAlike)
 {

@@ -5,6 +5,9 @@ using static ActorLab.Applications.Phrases;
 namespace ActorLab.Applications;
 
 /// <summary>Says what a cluster is waiting for. Each sentence rests on the present state of a node that answers.</summary>
+/// <remarks>
+/// Akka has no state that tells of a failing journal or a slow link, so those sentences come from the lab's faults in force.
+/// </remarks>
 internal static class ClusterExplanation
 {
     private const int MaxSentences = 12;

@@ -4,6 +4,10 @@ namespace ActorLab.Seeded;
 /// One run. Its <see cref="Scheduler"/> picks the next step among all that are ready. When none is ready, time jumps to the next
 /// timer. A real process has one world at a time.
 /// </summary>
+/// <remarks>
+/// Finalizers stay outside the run, but share locks with it. A thread waits for such a lock in real time, without a limit, because a
+/// limit would let the machine's load change the run.
+/// </remarks>
 internal sealed partial class World
 {
     public static readonly DateTime Epoch = new(2030, 1, 1, 0, 0, 0, DateTimeKind.Utc);

@@ -12,6 +12,11 @@ namespace ActorLab.Seeded;
 /// <param name="module">What is rewritten.</param>
 /// <param name="definitionOf">Finds a field of the program, and returns null for one of .NET or of a missing assembly.</param>
 /// <param name="isShared">Whether all processes share the static fields of a type, in this module or another.</param>
+/// <remarks>
+/// The first lookup of a holder runs the static constructor, by .NET's rules. The old fields stay, unused, so that reflection finds them.
+/// Code outside the simulation gets holders of its own, so neither a finalizer nor a <c>ToString</c> for a trace runs a constructor for a
+/// process.
+/// </remarks>
 internal sealed class StaticFieldRewriter(
     ModuleDefinition module, Func<FieldReference, FieldDefinition?> definitionOf, Func<TypeDefinition, bool> isShared)
 {

@@ -7,6 +7,9 @@ namespace ActorLab.Checking;
 /// Decides which isolation levels allow a history of transactions (Adya 1999; Kingsbury and Alvaro 2020). A level holds if some order of
 /// versions explains the history without an anomaly that the level forbids.
 /// </summary>
+/// <remarks>
+/// What the reads leave open is searched for. A SAT solver would need a variable for each pair of writes, and would not return a cycle.
+/// </remarks>
 public sealed class IsolationChecker
 {
     private readonly Dictionary<IsolationLevel, bool?> _holds = IsolationLevel.All.ToDictionary(level => level, _ => (bool?)null);

@@ -24,6 +24,9 @@ public delegate OperationAnswer? FinalAnswer(object before, object now);
 /// <param name="Build">
 /// Builds the scenario for a request. If that is impossible, throw a <see cref="FormatException"/> with a message for the user.
 /// </param>
+/// <remarks>
+/// A form holds descriptions and not handlers, which would bring tasks and HTTP into the pure layer.
+/// </remarks>
 public record ClusterForm(string Name, string Summary, Func<ScenarioRequest, Scenario> Build)
 {
     /// <summary>The command that users are advised to try first.</summary>

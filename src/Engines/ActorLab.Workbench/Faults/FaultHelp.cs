@@ -7,11 +7,16 @@ namespace ActorLab.Lab;
 /// <summary>The <see cref="FaultTable"/> as text.</summary>
 internal static class FaultHelp
 {
-    /// <summary>A line for each fault that the hosts of one command can strike.</summary>
-    public static string For(FaultHosts hosts) => string.Join('\n', FaultTable.Of(hosts).Select(fault => LineOf(fault, hosts)));
+    /// <summary>A line for each fault that the hosts of one command can strike, and one with those that strike only by name.</summary>
+    public static string For(FaultHosts hosts)
+    {
+        var faults = FaultTable.Of(hosts).ToList();
+        var onlyByName = faults.Where(fault => !HostLabel.Of(hosts).Any(label => fault.IsInAll(label.Host))).Select(fault => fault.Name);
+        return string.Join('\n', faults.Select(fault => LineOf(fault, hosts))) + $"\nall leaves out {string.Join(", ", onlyByName)}.";
+    }
 
     /// <summary>Such as <c>crash=2s</c>. A default that depends on the run is shown as <c>crash=TIME</c>.</summary>
-    public static string UsageOf(Fault fault, FaultHosts hosts)
+    private static string UsageOf(Fault fault, FaultHosts hosts)
     {
         var rate = fault.DefaultRate(FaultPace.OfSimulator.Usual);
         var ignoresPace = rate != default && rate == fault.DefaultRate(FaultOptions.None);

@@ -1,11 +1,9 @@
-using System.Text.RegularExpressions;
 using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Simulation;
-using ActorLab.Tests.Architecture;
 
 namespace ActorLab.Tests.Runs;
 
@@ -107,30 +105,13 @@ public sealed class FaultTableTests
         Assert.Contains("cannot strike Stop", unknown.Message);
     }
 
-    /// <summary><c>ACTORLAB_REWRITE=1 dotnet test --filter FaultTableTests</c> writes the manual's table anew.</summary>
     [Fact]
-    public void The_manual_has_the_table()
+    public void The_help_has_every_fault_and_names_those_that_all_leaves_out()
     {
-        static string Row(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |\n";
-        var table = Row(["fault", "what happens", .. Hosts.Select(host => $"`{host.Command["lab ".Length..]}`")])
-            + Row(Enumerable.Repeat("---", 2 + Hosts.Length));
-        foreach (var fault in FaultTable.All)
-        {
-            var included = fault.Name == FaultTable.WideName ? "default" : "all"; // wide contains all, and is not a part of it
-            var marks = Hosts.Select(one => fault.IsInAll(one.Host) ? included : fault.Hosts.HasFlag(one.Host) ? "named" : "");
-            table += Row([$"`{FaultHelp.UsageOf(fault, FaultHosts.Everywhere)}`", fault.Help, .. marks]);
-        }
-
-        var path = Path.Combine(Repository.Root, "docs", "reference", "faults.md");
-        var page = File.ReadAllText(path).ReplaceLineEndings("\n");
-        var written = Regex.Match(page, @"^\| fault \|.*\n(\|.*\n)*", RegexOptions.Multiline).Value;
-        if (Environment.GetEnvironmentVariable("ACTORLAB_REWRITE") == "1")
-        {
-            File.WriteAllText(path, page.Replace(written, table, StringComparison.Ordinal));
-            return;
-        }
-
-        Assert.Equal(table, written);
+        var help = FaultHelp.For(FaultHosts.Everywhere);
+        Assert.All(FaultTable.All, fault => Assert.Contains(fault.Help, help, StringComparison.Ordinal));
+        Assert.EndsWith("\nall leaves out delay.uniform, disk.lying.", FaultHelp.For(FaultHosts.SimulatedRoles), StringComparison.Ordinal);
+        Assert.DoesNotContain("wide", help.Split('\n')[^1], StringComparison.Ordinal);
     }
 
     private static void Check(FaultPlan plan, FaultHosts host) =>

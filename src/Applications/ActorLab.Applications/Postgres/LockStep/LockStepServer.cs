@@ -12,6 +12,9 @@ namespace ActorLab.Applications;
 /// The PostgreSQL of one worker. Every run gets a new server on the same data, so even the numbers of tables and transactions repeat.
 /// Use it with the hooks off.
 /// </summary>
+/// <remarks>
+/// A real crash is not among the faults, because what survives depends on the log writer, which runs in real time.
+/// </remarks>
 internal sealed class LockStepServer
 {
     private readonly BlockingCollection<Task> _errands = [];
