@@ -52,18 +52,26 @@ internal sealed class LessonSetUp(
 
         var faults = plans.Current;
         var running = board.Current.Scenarios;
+        var heal = faults.Cuts.IsEmpty ? null : "partition heal";
+        var resume = ForNodes("node resume", NodeLife.Paused);
+        var start = ForNodes("node start", NodeLife.Stopped, NodeLife.Failed);
         string?[] lines =
         [
-            faults.Cuts.IsEmpty ? null : "partition heal",
+            heal,
             faults.Links.IsEmpty ? null : "link clear",
             faults.Clocks == ClockPlan.None ? null : "clocks reset",
-            ForNodes("node resume", NodeLife.Paused),
+            resume,
             .. running.Where(one => time.Of(one) is not null).Select(one => $"time resume --scenario {one.Name}"),
             .. running.Select(one => $"scenario stop {one.Name}"),
-            ForNodes("node start", NodeLife.Stopped, NodeLife.Failed),
+            start,
             plan.Run.IsEmpty ? null : $"scenario start {string.Join(' ', plan.Run.Select(ShellWord.Of))} --fresh",
         ];
         Seq<LessonCommand> commands = [.. lines.OfType<string>().Select(line => new LessonCommand(line, 0))];
+        if ((heal ?? resume ?? start) is not null)
+        {
+            commands = commands.Add(UntilAllHearEachOther());
+        }
+
         var scenario = AlgorithmIndex.Course.ScenarioOf(plan);
         var erases = folder.Run.Disks.Any(disk => disk.Name == scenario) ? $" What {scenario} has stored is erased." : "";
         return commands.IsEmpty ? null : new LessonStep("Set-up", commands, "")
@@ -75,6 +83,14 @@ internal sealed class LessonSetUp(
             supervisor.Nodes.Where(node => lives.Contains(node.Life)).Select(node => node.Name).ToList() is { Count: > 0 } names
                 ? $"{command} {string.Join(',', names)}"
                 : null;
+    }
+
+    /// <summary>A link that comes back loses messages until its ends have connected again, and a lesson may send only one.</summary>
+    private LessonCommand UntilAllHearEachOther()
+    {
+        var nodes = supervisor.Nodes.Select(node => node.Name).ToList();
+        var rows = nodes.Select(from => $"{from} {string.Join(' ', nodes.Select(to => to == from ? "-" : "ok"))}");
+        return new LessonCommand("partition show", 0) { Repeats = true, See = [.. rows] };
     }
 
     private static bool IsSharded(LessonPlan plan) =>

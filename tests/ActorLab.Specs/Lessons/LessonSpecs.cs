@@ -57,6 +57,18 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
     public Task A_lesson_in_the_checker_finds_its_steps_by_the_words_of_its_own_algorithm() => Every_step_comes_true("paxos");
 
     [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task A_set_up_that_starts_a_node_waits_until_all_hear_each_other()
+    {
+        var lab = await room.Lab("none");
+        await Says(lab, "node kill n2", "");
+        await Says(lab, "lesson start hybrid-clocks", "");
+        await Says(lab, "lesson next", "pbm> partition show");
+        await Says(lab, "hybrid send n1 --node n2", "received by n1");
+        await Says(lab, "lesson stop", "");
+    }
+
+    [Fact]
     public async Task A_student_may_act_by_hand_and_a_step_that_never_comes_true_stops_nothing()
     {
         var lab = await room.Lab("none");
