@@ -100,6 +100,9 @@ internal sealed record LessonStep(string Title, Seq<LessonCommand> Commands, str
 
     /// <summary>Those that are highlighted with the explanation; if there are none, the earlier ones stay.</summary>
     public Seq<string> LookAfter { get; init; }
+
+    /// <summary>Whether the reader gives this command of the solution. One that repeats only waits, unless a button offers it.</summary>
+    public bool IsMove(LessonCommand command) => !command.Repeats || Goal!.Buttons.Any(button => button.Line == command.Line);
 }
 
 /// <param name="Question">About what the step will show.</param>

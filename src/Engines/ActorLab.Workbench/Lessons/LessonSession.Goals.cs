@@ -96,7 +96,7 @@ internal sealed partial class LessonSession
     private static bool HasOtherCommands(LessonState state)
     {
         var made = state.Attempt!.Moves.Select(move => move.Line).Where(line => line != LessonGoal.Wait).ToList();
-        var wanted = state.Step.Solution.Where(command => !command.Repeats).Select(command => state.Fill(command.Line)).ToList();
+        var wanted = state.Step.Solution.Where(state.Step.IsMove).Select(command => state.Fill(command.Line)).ToList();
         return !state.Step.IsForModel && (made.Count != wanted.Count || !wanted.Zip(made).All(pair => IsMeant(pair.First, pair.Second)));
     }
 
@@ -165,7 +165,7 @@ internal sealed partial class LessonSession
         foreach (var command in state.Step.Solution)
         {
             var line = state.Fill(command.Line);
-            if (command.Repeats)
+            if (!state.Step.IsMove(command))
             {
                 waits.Add(command);
             }
@@ -180,6 +180,7 @@ internal sealed partial class LessonSession
             }
         }
 
-        return LessonGoal.Wait;
+        var last = state.Step.Solution.LastOrDefault();
+        return last is { Repeats: true } && state.Step.IsMove(last) ? state.Fill(last.Line) : LessonGoal.Wait;
     }
 }
