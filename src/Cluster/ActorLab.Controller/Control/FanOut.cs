@@ -56,7 +56,9 @@ internal sealed class FanOut<T>(Supervisor supervisor, NewestPlan<T> plan, Func<
             }
             else
             {
-                _given[node.Name] = (node.Starts, version);
+                // Two rounds can overlap, and the answer to the earlier one may come last.
+                var answer = (node.Starts, version);
+                _given.AddOrUpdate(node.Name, answer, (_, known) => known.CompareTo(answer) > 0 ? known : answer);
             }
         }
         catch (NodeSilent e)
