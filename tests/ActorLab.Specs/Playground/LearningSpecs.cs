@@ -56,6 +56,25 @@ public sealed class LearningSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    public async Task A_click_counts_while_the_last_move_is_shown_and_a_double_click_counts_once()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#lesson/paxos");
+        await page.IsAtStep(1);
+        await page.ClickAsync("[data-phase=goal] .flight:has-text('v2')");
+        await page.Press("Next");
+        await page.IsAtStep(2);
+
+        await page.EvaluateAsync("""
+            () => ["n1", "n1", "n2", "n2", "n3"]
+              .forEach(node => document.querySelector(`.flight[title='Accept from ${node}/proposer to ${node}/acceptor']`).click())
+            """);
+
+        await page.Shows(".screen", "Goal reached");
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
     public async Task A_level_shows_plain_names_and_what_a_crash_would_lose()
     {
         await using var site = await ServedSite.Start();

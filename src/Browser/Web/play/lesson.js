@@ -44,6 +44,8 @@ export class Tour {
   #isOwnWork = false;
   /** Counts the reader's actions. One that has been overtaken draws nothing more. */
   #actions = 0;
+  /** @type {{line: string, isDone: Promise<boolean>} | undefined} The reader's move, until the stage has shown it. */
+  #moving;
   /** @type {import("./lesson-foot.js").Steering} */
   #steering = {
     back: () => this.#act(() => this.#back()),
@@ -193,10 +195,14 @@ export class Tour {
 
   /** @type {import("./lesson-editor.js").Move} */
   async #move(line, code) {
+    // A quick reader's next move waits for this one. The second half of a double click is not a move.
+    while (this.#moving) {
+      if (this.#moving.line === line || !await this.#moving.isDone) return;
+    }
     const before = this.#lesson;
     if (this.element.dataset.phase !== "goal") return;
     this.#isOwnWork ||= !this.#status.classList.contains("marked");
-    const hasMoved = await this.#act(async () => {
+    const isDone = this.#act(async () => {
       this.#draw(before, "waiting");
       await this.#run.ask({ command: "move", line, code });
       this.#keep();
@@ -204,6 +210,9 @@ export class Tour {
       if (this.#lesson.phase !== "goal") this.#stage.backend.palettes = [];
       await this.#stage.show(this.#lesson, { from: before.shots?.to, isBrisk: true });
     });
+    this.#moving = { line, isDone };
+    const hasMoved = await isDone;
+    this.#moving = undefined;
     if (hasMoved && this.#lesson.phase === "goal" && before.isStepped) await this.#ponder();
   }
 
