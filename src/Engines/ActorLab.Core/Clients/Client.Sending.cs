@@ -21,10 +21,15 @@ public sealed partial class Client<TCommand, TReply, TMessage>
         }
 
         turn.Start(_tick);
+        return SendAll(AskAgain(state, turn), turn);
+    }
+
+    /// <summary>Asks who leads, and counts a tick towards the next request for a session.</summary>
+    private ClientState<TCommand> AskAgain(ClientState<TCommand> state, Turn<TMessage> turn)
+    {
         turn.Tell(protocol.ServerOn(turn.Self.Node), protocol.FindLeader());
         var opening = state.TicksSinceOpening;
-        return SendAll(
-            state with { TicksSinceOpening = opening < 0 || opening + 1 >= options.ResendTicks ? -1 : opening + 1 }, turn);
+        return state with { TicksSinceOpening = opening < 0 || opening + 1 >= options.ResendTicks ? -1 : opening + 1 };
     }
 
     private ClientState<TCommand> Age(

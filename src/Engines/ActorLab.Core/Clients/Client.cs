@@ -65,6 +65,11 @@ public sealed partial class Client<TCommand, TReply, TMessage>(
         if (!state.Ticking)
         {
             turn.Start(_tick);
+            if (ticks == 1)
+            {
+                // The tick ends this operation before it asks again. With only such operations, a lost question would never be repeated.
+                state = AskAgain(state, turn);
+            }
         }
 
         var bytes = state.OpenBytes + protocol.SizeOf(command);

@@ -25,6 +25,33 @@ public sealed class ClientTests
         Assert.All(client.SentTo<StoreMessage.Request>("n2"), request => Assert.Equal((5, 1), (request.Session, request.FirstOutstanding)));
     }
 
+    [Theory]
+    [InlineData(0.05)]
+    [InlineData(0.1)]
+    [InlineData(0.2)]
+    public void A_lost_request_for_a_session_is_repeated_however_short_the_limits_are(double seconds)
+    {
+        var client = new OneClient().LeaderIs(1, "n2");
+        for (var operation = 1; operation <= ClientOptions.Default.ResendTicks + 1; operation++)
+        {
+            client.Put(operation, seconds);
+            while (client.State.Ticking)
+            {
+                client.Tick();
+            }
+        }
+
+        Assert.Equal(2, client.SentTo<StoreMessage.OpenSession>("n2").Length);
+    }
+
+    [Fact]
+    public void An_operation_that_ends_at_its_first_tick_still_asks_for_the_leader()
+    {
+        var client = new OneClient().WithSession().Tick().Hear(new StoreMessage.NotLeader(Access.Write, 0, 1, null)).Forget();
+        client.Put(1, seconds: 0.1).Tick();
+        Assert.Single(client.SentTo<StoreMessage.FindLeader>("n1"));
+    }
+
     [Fact]
     public void Many_operations_are_open_at_once_and_each_gets_its_own_answer()
     {
