@@ -5,7 +5,7 @@ namespace ActorLab.Cluster;
 /// milliseconds of any clock that only rises, comes with each call.
 ///
 /// A call that was begun into a cut link waits for an answer long after the heal, and the peer's own call waits behind it.
-/// And two nodes that call each other while one of them is very busy may end with a connection that carries one direction
+/// And with <c>use-passive-connections</c>, two nodes that call each other at once may end with a link that carries one direction
 /// only. So a link is in doubt while it has not carried both directions since this node started, since a cut of it was
 /// healed, since it was given up, or since the peer started anew; and while the peer is heard but says that it hears nothing
 /// from here. A peer that falls silent later is paused, busy or dead: its connection is left alone, and with it what is

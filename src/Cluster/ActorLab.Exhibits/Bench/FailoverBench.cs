@@ -67,7 +67,11 @@ internal static class FailoverBench
         var warm = new CountdownEvent(Writers);
         var writers = Enumerable.Range(0, Writers)
             .Select(i => Task.Run(() => Write(target, followers[i % followers.Count], $"failover-{i}", Acknowledged, over.Token), stopped)).ToList();
-        await Task.Run(() => warm.Wait(over.Token), stopped).ConfigureAwait(false);
+        if (!await Task.Run(() => warm.Wait(Settle, over.Token), stopped).ConfigureAwait(false))
+        {
+            await over.CancelAsync().ConfigureAwait(false);
+            throw new CommandFailed($"A follower of {target.Name} acknowledged no write within {Durations.Format(Settle)}.");
+        }
 
         // The leader answers until the signal reaches it, so only writes that begin after its exit count.
         var killedAt = Stopwatch.GetTimestamp();
