@@ -81,7 +81,7 @@ async function hour() {
 }
 
 const parts = process.argv.length > 3 ? process.argv.slice(3) : ["cost"];
+if (parts.includes("hour")) await hour(); // First, or it would report the peak of another part.
 if (parts.includes("cost")) await cost();
 if (parts.includes("crowd")) await crowd();
-if (parts.includes("hour")) await hour();
 await browser.close();
