@@ -20,11 +20,12 @@ public sealed class FanOutTests : IDisposable
 
         var older = plans.Change("older", plan => plan, default);
         Assert.Empty((await plans.Change("newer", plan => plan, default)).Missing);
+        Assert.False(older.IsCompleted);
         lateAnswer.SetResult(1);
 
         Assert.Empty((await older).Missing);
     }
 
     private static ProcessStartInfo IdleProcess() =>
-        new("cat") { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true };
+        new("tail", ["-f", "/dev/null"]) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true };
 }
