@@ -195,6 +195,7 @@ internal sealed class ConsoleConnection(Socket socket) : IDisposable
         }
         catch (SocketException e)
         {
+            stopped.ThrowIfCancellationRequested(); // A cancelled read can end as a socket's error.
             throw new IOException(e.Message, e);
         }
     }
