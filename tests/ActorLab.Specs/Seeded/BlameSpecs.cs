@@ -12,6 +12,8 @@ public sealed class BlameSpecs : IDisposable
 
     private const string Kill = """{ "schedule": [{ "at": "00:00:01", "action": { "do": "crash", "node": "n2" } }] }""";
 
+    private const string Form = """{ "schedule": [{ "at": "00:00:00", "action": { "do": "deploy", "step": "form", "node": "n2" } }] }""";
+
     private readonly Workplace _here = new();
 
     [Theory]
@@ -34,6 +36,15 @@ public sealed class BlameSpecs : IDisposable
     {
         var output = await Simulate(1, "stale-lock", Kill, "--time=2s", "--nodes=2");
         Assert.InRange(output.Split("n2 exited with code 3").Length, 4, 20);
+    }
+
+    [Theory]
+    [InlineData("logs-error", true)]
+    [InlineData("logs-error-after-restart", false)]
+    public async Task Only_an_error_that_precedes_the_faults_of_time_0_is_warned_of(string mistake, bool warns)
+    {
+        var output = await Simulate(0, mistake, Form, "--time=5s");
+        Assert.Equal(warns, output.Contains("logged an error before any fault: The disk is dirty.", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -104,7 +104,7 @@ internal static class AppRuns
     /// <summary>What a verdict does not say.</summary>
     private static IEnumerable<string> Doubts(Application application, AgentReports reports, RunResult result)
     {
-        if (reports.FirstError is var (at, sentence) && at - result.Began < (result.Faults.FirstOrDefault()?.From ?? long.MaxValue))
+        if (reports.FirstError is var (at, sentence) && at - result.Began < (result.FirstFaultAt ?? long.MaxValue))
         {
             yield return sentence;
         }

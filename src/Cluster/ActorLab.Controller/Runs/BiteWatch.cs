@@ -32,6 +32,9 @@ internal sealed class BiteWatch(IRunNodes nodes) : IFaultTarget
     /// <summary>The faults so far, without the repairs.</summary>
     public int Count => Volatile.Read(ref _count);
 
+    /// <inheritdoc cref="RunResult.FirstFaultAt"/>
+    public long? FirstFaultAt(long began) => _moments.Find(one => one.Action is { } action && !FaultSpans.IsRepair(action))?.At - began;
+
     public async Task Strike(FaultAction action, CancellationToken stopped)
     {
         var moment = new Moment(action, await nodes.Look(FaultSpans.IsRepair(action) ? Patience : Glance, stopped).ConfigureAwait(false), TraceRing.Now);

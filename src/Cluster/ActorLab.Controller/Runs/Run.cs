@@ -67,6 +67,9 @@ internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, 
     /// <summary>Why it ended before its time, unless a judge had found something; null if it did not.</summary>
     public string? CutShort { get; init; }
 
+    /// <summary>Null without a fault. It is negative for a fault of time 0, which strikes before the run's clock starts.</summary>
+    public long? FirstFaultAt { get; init; }
+
     /// <summary>See <see cref="CalmOperations"/>.</summary>
     public Seq<HistoryOperation> Calm { get; init; }
 

@@ -89,6 +89,7 @@ internal sealed class Runner
         var result = new RunResult(_clients.Began, history, _bites.Bites(history, _clients.Began), healedAt, recovery, findings)
         {
             CutShort = isWhole ? null : $"The run was interrupted after {healedAt / 1e6:0.0} s, and nothing had broken until then.",
+            FirstFaultAt = _bites.FirstFaultAt(_clients.Began),
         };
         result = result with { Calm = CalmOperations.Of(result, _run.RecoversWithin) };
         result = result with { Findings = _run.Excuse?.Invoke(result, _run.Judges, stopped) ?? findings };
