@@ -1,4 +1,4 @@
-#:package ActorLab@0.6.0
+#:package ActorLab@0.7.0
 #:property PublishAot=false
 using ActorLab.Core;
 using ActorLab.Lab;
