@@ -5,7 +5,7 @@ using ActorLab.Specs.Seeded;
 
 namespace ActorLab.Specs.Released;
 
-/// <summary>What users of versions 0.2.0 to 0.5.0 have of their applications, tests and lessons.</summary>
+/// <summary>What users of versions 0.2.0 to 0.6.0 have of their applications, tests and lessons.</summary>
 [Trait("Tier", "CI")]
 public sealed class ReleasedAppSpecs
 {
@@ -41,11 +41,13 @@ public sealed class ReleasedAppSpecs
         await RunExpected("ac84e4e3", place);
     }
 
-    [Fact]
-    public async Task Lessons_with_the_keywords_of_the_playground_come_true()
+    [Theory]
+    [InlineData("6b8edf5c")]
+    [InlineData("56882af8")]
+    public async Task Lessons_with_the_keywords_of_the_playground_come_true(string release)
     {
         using var place = new Workplace();
-        await RunExpected("6b8edf5c", place);
+        await RunExpected(release, place);
     }
 
     private static async Task RunExpected(string release, Workplace place)

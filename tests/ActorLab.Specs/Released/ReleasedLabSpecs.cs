@@ -95,9 +95,16 @@ public sealed class ReleasedLabSpecs
         }
     }
 
-    private static async Task HasDataAndCommands(string folder, JsonNode wanted)
+    [Fact]
+    public async Task The_bank_has_its_remembered_entities()
     {
-        await using var lab = await Open(folder, wanted);
+        var wanted = Read("56882af8", "data", "bank.json");
+        await using var lab = await Open(Path.Combine(Released, "56882af8", "data", "bank"), wanted);
+        await GivesAnswers(lab, wanted);
+    }
+
+    private static async Task GivesAnswers(LabProcess lab, JsonNode wanted)
+    {
         foreach (var (command, patterns) in wanted["says"]!.AsObject())
         {
             await lab.Until(
@@ -105,7 +112,12 @@ public sealed class ReleasedLabSpecs
                     && patterns!.AsArray().All(pattern => Regex.IsMatch(said, (string)pattern!, RegexOptions.Multiline)),
                 LabProcess.StartLimit, $"{command} says {patterns!.ToJsonString()}");
         }
+    }
 
+    private static async Task HasDataAndCommands(string folder, JsonNode wanted)
+    {
+        await using var lab = await Open(folder, wanted);
+        await GivesAnswers(lab, wanted);
         foreach (var release in new[] { "7a98b9e", "c8ecc64b", "81c5328f", "ac84e4e3", "6b8edf5c" })
         {
             Assert.Empty(await new ReleasedApi(lab).LostCommands(Read(release, "surface.json")["pbm"]!.AsObject()));
