@@ -12,9 +12,6 @@ namespace ActorLab.Tests.Applications;
 /// </summary>
 public sealed class GalleryTests(ITestOutputHelper output)
 {
-    /// <summary>String hashes are the same on all simulated nodes, so only processes show this one.</summary>
-    private const string OnlyOnProcesses = "HashCodeShard";
-
     private const int MaxSeeds = 100;
 
     private static readonly TimeSpan ShrinkTime = TimeSpan.FromSeconds(45);
@@ -30,7 +27,7 @@ public sealed class GalleryTests(ITestOutputHelper output)
         ["NoBackoff"] = new("shop.cs", "journal.fail=1s", 10),
         ["DefaultReplayFilter"] = new("shop.cs", "stop=10s", 50),
         ["SelfAsFirstSeed"] = new("shop.cs", "none", 5) { KeepsSeeds = true },
-        [OnlyOnProcesses] = new("shop.cs", "none", 5) { Rate = 8 },
+        ["HashCodeShard"] = new("shop.cs", "none", 5) { Rate = 8 },
         ["PoisonPill"] = new("shop-calm.cs", "none", 10) { Rate = 8 },
         ["StopsItself"] = new("shop-calm.cs", "none", 10) { Rate = 8 },
         ["SenderInCallback"] = new("shop-calm.cs", "none", 10) { Rate = 8 },
@@ -60,7 +57,7 @@ public sealed class GalleryTests(ITestOutputHelper output)
         ["NoBackoff"] = "ShopSetup.cs:65",
         ["DefaultReplayFilter"] = "ShopSetup.cs:52",
         ["SelfAsFirstSeed"] = "ShopSetup.cs:38",
-        [OnlyOnProcesses] = "ShardId",
+        ["HashCodeShard"] = "ShardId",
         ["PoisonPill"] = "Basket.cs:68",
         ["StopsItself"] = "Basket.cs:64",
         ["SenderInCallback"] = "Quotes.cs:15",
@@ -121,7 +118,7 @@ public sealed class GalleryTests(ITestOutputHelper output)
         try
         {
             // After a change to the lab or to .NET, the same storm gets a few other schedules.
-            var start = OwnProgram.StartInfo("replay", FileOf(mistake), mistake == OnlyOnProcesses ? "--on-cluster" : "--schedules=10");
+            var start = OwnProgram.StartInfo("replay", FileOf(mistake), "--schedules=10");
             start.WorkingDirectory = folder.FullName;
             var (exit, text, _) = await Said.By(start, TimeSpan.FromMinutes(20));
             output.WriteLine(text);
@@ -145,9 +142,7 @@ public sealed class GalleryTests(ITestOutputHelper output)
         var options = new StormOptions(recipe.Faults) { Time = TimeSpan.FromSeconds(recipe.Seconds), Rate = recipe.Rate };
         using var launcher = await WorkerLauncher.Prepare(app, null, output.WriteLine, default);
         using var pool = new WorkerPool(launcher);
-        var (storm, record) = mistake == OnlyOnProcesses
-            ? (options.StormOf(1, launcher.Application, TimeSpan.FromSeconds(5)), TestRecord.NotMade(mistake, 1, "", ""))
-            : await FindAndShrink(pool, options);
+        var (storm, record) = await FindAndShrink(pool, options);
         var folder = Directory.CreateDirectory(Path.GetDirectoryName(FileOf(mistake))!).FullName;
         StormFile.Save(record with { Folder = folder }, new ClusterRequest(app, options, 1, 1, folder), storm);
         output.WriteLine($"{mistake}: {storm.Size()}. {record.Failure}: {record.Sentence}");

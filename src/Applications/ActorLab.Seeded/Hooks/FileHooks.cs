@@ -182,11 +182,20 @@ internal static class FileHooks
     [Hook(DotNetInternals.WatchFiles)]
     public static void Watch(object watcher)
     {
-        // Only a watcher that a test starts itself counts. Every host watches its settings, and seldom relies on that.
-        var called = World.Current.Process.RunsTest ? HookSwitch.Outside(Caller.CalledMethod) : null;
-        if (called is { DeclaringType.Name: nameof(FileSystemWatcher) } or { DeclaringType.Name: "PhysicalFileProvider", Name: "Watch" })
+        // Only a watcher that the user's code starts itself counts. Every host watches its settings, and seldom relies on that.
+        if (HookSwitch.Outside(Caller.CalledMethod)
+            is not ({ DeclaringType.Name: nameof(FileSystemWatcher) } or { DeclaringType.Name: "PhysicalFileProvider", Name: "Watch" }))
+        {
+            return;
+        }
+
+        if (Own.RunsTest)
         {
             World.Current.Lack ??= $"A file watcher never fires in a simulation, and one is started{HookSwitch.Outside(Caller.Here)}.";
+        }
+        else
+        {
+            Own.Watchers.Add((FileSystemWatcher)watcher);
         }
     }
 

@@ -12,7 +12,16 @@ internal static class ProcessFiles
     public static string ForReading(string path) => Map(path, (disk, full) => disk.ForReading(full));
 
     /// <returns>The real path of a file that the calling process is about to change.</returns>
-    public static string ForWriting(string path) => Map(path, (disk, full) => disk.ForWriting(full));
+    /// <exception cref="Escaped">One of its watchers should report the change.</exception>
+    public static string ForWriting(string path)
+    {
+        if (path.Length > 0 && Own.Watchers.Exists(watcher => Covers(watcher, FullPath(path))))
+        {
+            throw World.Current.Escape($"changes {path}, which a file watcher would report", "switch the watcher off");
+        }
+
+        return Map(path, (disk, full) => disk.ForWriting(full));
+    }
 
     /// <inheritdoc cref="VirtualDisk.ForListing"/>
     public static string ForListing(string path) => Map(path, (disk, full) => disk.ForListing(full));
@@ -34,6 +43,16 @@ internal static class ProcessFiles
 
     public static bool IsOfThisRun(DateTime real) =>
         real >= World.Current.RealStart - ClockSlack && real <= HookSwitch.Outside(() => DateTime.UtcNow);
+
+    private static bool Covers(FileSystemWatcher watcher, string file)
+    {
+        var folder = Path.TrimEndingDirectorySeparator(Path.GetFullPath(watcher.Path));
+        var isInside = watcher.IncludeSubdirectories
+            ? file.StartsWith(folder + Path.DirectorySeparatorChar, StringComparison.Ordinal)
+            : Path.GetDirectoryName(file) == folder;
+        return isInside && watcher.Filters.DefaultIfEmpty("*")
+            .Any(filter => System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(filter, Path.GetFileName(file)));
+    }
 
     private static string Map(string path, Func<VirtualDisk, string, string> map)
     {

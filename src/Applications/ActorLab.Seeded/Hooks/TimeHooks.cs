@@ -7,6 +7,9 @@ internal static unsafe class TimeHooks
 {
     private const uint Never = uint.MaxValue;
 
+    /// <summary>The class of what <see cref="ThreadPool.UnsafeQueueUserWorkItem(WaitCallback, object?)"/> queues.</summary>
+    private static readonly Type PlainCallback = DotNetInternals.Member(DotNetInternals.QueuedCallback).Require().DeclaringType!;
+
     [Hook(DotNetInternals.Enqueue)]
     public static void Enqueue(object queue, object work, bool isGlobal)
     {
@@ -75,6 +78,11 @@ internal static unsafe class TimeHooks
     /// </summary>
     private static bool TryAbsorbCacheScan(object work)
     {
+        if (work.GetType() == PlainCallback)
+        {
+            return DotNetInternals.CallbackOf(work)?.Target?.GetType().Namespace?.StartsWith("LinqToDB", StringComparison.Ordinal) == true;
+        }
+
         if (work is not Task { AsyncState: { } state } || state.GetType() is not { Name: "MemoryCache" or "MemoryCache`2" } cache)
         {
             return false;

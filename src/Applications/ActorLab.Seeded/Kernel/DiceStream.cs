@@ -28,4 +28,5 @@ internal enum DiceStream
 
     /// <summary>What a loss of power leaves of each file.</summary>
     PowerLoss = 14,
+    StringHashes = 15,
 }

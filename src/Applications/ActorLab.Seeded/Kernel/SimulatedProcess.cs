@@ -29,6 +29,7 @@ internal sealed class SimulatedProcess
         Name = name;
         StartedAt = world.Now;
         Id = world.NextProcessId();
+        Statics = new() { HashSalt = Dice.Scramble(world.DiceFor(DiceStream.StringHashes).Next() + (ulong)Id) };
         world.Finished += Release;
     }
 
@@ -57,7 +58,7 @@ internal sealed class SimulatedProcess
 
     public ProcessEnvironment Environment { get; } = new();
 
-    public StaticFields Statics { get; } = new();
+    public StaticFields Statics { get; }
 
     /// <summary>For some objects in the static tables of .NET, the one that this process gets in their place.</summary>
     public Dictionary<object, object> StandIns => field ??= new(ReferenceEqualityComparer.Instance);
@@ -75,6 +76,9 @@ internal sealed class SimulatedProcess
 
     /// <summary>Null if it uses the real files, as the lab's own process does.</summary>
     public VirtualDisk? Disk { get; set; }
+
+    /// <summary>The file watchers that the user's code has started. They never fire.</summary>
+    public List<FileSystemWatcher> Watchers { get; } = [];
 
     /// <summary>The program's handlers of SIGTERM, each with its registration.</summary>
     public List<(object Registration, Action<PosixSignalContext> Handle)> TerminationHandlers { get; } = [];

@@ -40,6 +40,12 @@ internal sealed unsafe class StaticFields
     /// <summary>Those of a test that has asked for a collection, and may count its finalizers; null at other times.</summary>
     public static StaticFields? ForFinalizers { get; set; }
 
+    /// <summary>The <see cref="HashSalt"/> of the running process.</summary>
+    public static ulong CurrentHashSalt => _current?.HashSalt ?? 0;
+
+    /// <summary>Stands for the static field in which .NET keeps a process's seed for <see cref="ProcessHashes"/>.</summary>
+    public ulong HashSalt { get; init; }
+
     /// <returns>Null unless the running process has this holder, and its static constructor has returned.</returns>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static object? Find(int slot) => _current?._ready is { } ready && (uint)slot < (uint)ready.Length ? ready[slot] : null;

@@ -17,7 +17,7 @@ namespace ActorLab.Seeded;
 internal sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, string cache, Action<string> remark)
 {
     /// <summary>Raise it when rewriting gives something else for the same assembly and plan.</summary>
-    public const int Revision = 5;
+    public const int Revision = 6;
 
     private readonly Dictionary<string, string> _copies = [];
     private readonly HashSet<string> _underWay = [];
@@ -114,6 +114,12 @@ internal sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, s
 
             // The user's next build must not write over a file that is loaded.
             var hasChanged = AddCalls(module, library) || (isLoadedOnce && IsPreempted(library));
+            hasChanged |= NativeSyncs.AddNotes(module);
+            if (HasOwnHashes(module))
+            {
+                hasChanged |= new HashCallRewriter(module).Rewrite();
+            }
+
             if (plan.Shared is not null)
             {
                 var rewriter = new StaticFieldRewriter(module, reader.DefinitionOf, type => IsShared(type, module, isLoadedOnce));
@@ -150,6 +156,14 @@ internal sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, s
             method.NoInlining = true;
         }
     }
+
+    /// <summary>
+    /// The user's code, and the packages that may hold a message extractor or a router. The tables of other packages may be shared between
+    /// processes, and the lab looks into those of Akka from outside.
+    /// </summary>
+    private bool HasOwnHashes(ModuleDefinition module) => program.IsUsers(module.FileName)
+        || (module.AssemblyReferences.Any(reference => reference.Name == "Akka")
+            && module.Assembly.Name.Name.Split('.')[0] is not ("Akka" or "ActorLab"));
 
     private bool AddCalls(ModuleDefinition module, string library)
     {

@@ -34,6 +34,9 @@ internal sealed class HolderWriter(ModuleDefinition module)
     /// <summary>A type with its own parameters as arguments, as its own code names it.</summary>
     public static TypeReference Self(TypeDefinition type) => type.WithArguments(type.GenericParameters);
 
+    /// <summary>Refers to a class of this assembly, and lets the module use it.</summary>
+    public TypeReference OfSeeded(Type type) => new(type.Namespace, type.Name, module, Seeded);
+
     /// <summary>Makes a holder for the module's initializer, if it has one.</summary>
     /// <returns>The method that runs the initializer once in each process.</returns>
     public MethodReference? AddForModule()
@@ -144,7 +147,7 @@ internal sealed class HolderWriter(ModuleDefinition module)
     {
         var isOfThread = holder.Name == Holder.OfThread;
         var (number, address, handle) = (module.TypeSystem.Int32, module.TypeSystem.IntPtr, OfCore(typeof(RuntimeTypeHandle)));
-        var statics = new TypeReference(typeof(StaticFields).Namespace, nameof(StaticFields), module, Seeded);
+        var statics = OfSeeded(typeof(StaticFields));
         holder.Fields.Add(new(Holder.Slot, FieldAttributes.Public | FieldAttributes.Static, number));
         var slot = holder.HasGenericParameters ? new FieldReference(Holder.Slot, number, Self(holder)) : holder.Fields[^1];
         var accessor = new MethodDefinition(Holder.Accessor, MethodAttributes.Public | MethodAttributes.Static, Object);
@@ -195,8 +198,7 @@ internal sealed class HolderWriter(ModuleDefinition module)
     /// <summary>Lets this module use the internal types of an assembly.</summary>
     private void Open(string assembly)
     {
-        var known = typeof(IgnoresAccessChecksToAttribute);
-        var type = new TypeReference(known.Namespace, known.Name, module, Seeded);
+        var type = OfSeeded(typeof(IgnoresAccessChecksToAttribute));
         if (_opened.Add(assembly))
         {
             module.Assembly.CustomAttributes.Add(new(Method(type, ".ctor", module.TypeSystem.Void, module.TypeSystem.String))

@@ -12,6 +12,7 @@ namespace ActorLab.Seeded;
 internal static partial class DotNetInternals
 {
     private const string WorkQueue = "System.Threading.ThreadPoolWorkQueue";
+    private const string PlainCallback = "System.Threading.QueueUserWorkItemCallbackDefaultContext";
     private const string Timer = "System.Threading.TimerQueueTimer";
     private const string Json = "System.Text.Json", JsonOptions = $"{Json}.JsonSerializerOptions";
     private const string MemoryData = "System.GCMemoryInfoData";
@@ -163,6 +164,9 @@ internal static partial class DotNetInternals
     [MemberOf(MemoryData)]
     public const string MemoryLoad = "_memoryLoadBytes";
 
+    [MemberOf(PlainCallback)]
+    public const string QueuedCallback = "_callback";
+
     [MemberOf(MemoryData)]
     public const string HeapSize = "_heapSizeBytes";
 
@@ -272,6 +276,9 @@ internal static partial class DotNetInternals
 
     [UnsafeAccessor(UnsafeAccessorKind.Method)]
     public static extern void Fire([UnsafeAccessorType(Timer + InCore)] object timer, bool isThreadPool);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = QueuedCallback)]
+    public static extern ref WaitCallback? CallbackOf([UnsafeAccessorType(PlainCallback + InCore)] object work);
 
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = TimerStart)]
     public static extern ref long StartTicksOf([UnsafeAccessorType(Timer + InCore)] object timer);

@@ -28,7 +28,7 @@ internal sealed class ProgramProcess
     private readonly LoadedProgram _program;
     private readonly SystemSettings _settings;
     private readonly OwnLog _log;
-    private readonly StaticFields _statics = new();
+    private readonly StaticFields _statics;
 
     /// <summary>Ends when the process does, if that is before its <c>Main</c> returns.</summary>
     private readonly TaskCompletionSource _exit = new();
@@ -47,6 +47,7 @@ internal sealed class ProgramProcess
         _program = program;
         _settings = settings;
         _log = log;
+        _statics = new() { HashSalt = Dice.Scramble(Dice.Fold($"{cluster.Setup.Seed} {node.Name} {cluster.Loop.Micros}")) };
         Start = start;
         Agent = new TabAgent(node, start, program);
         Variables = new(start.Manifest.Environment) { ["ACTORLAB_NODE"] = Name, ["TMPDIR"] = $"{Folder}/tmp" };

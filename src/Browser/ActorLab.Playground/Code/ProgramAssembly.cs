@@ -15,6 +15,7 @@ internal static class ProgramAssembly
     {
         SkipBlockingEntryPoint(module);
         GuardCalls.AddTo(module);
+        new HashCallRewriter(module).Rewrite();
         new StaticFieldRewriter(module, DefinitionOf, isShared: _ => false).Rewrite();
     });
 
