@@ -43,7 +43,8 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
     public void ShowBriefly(TestRecord record) => _output.Line(
         $"seed {record.Seed}: ", WordOf(record.Verdict),
         record.Verdict == RunVerdict.Holds
-            ? $" over {Counted.Of(record.Operations.Succeeded, "operation")} and {Counted.Of(record.Faults.Count, "fault")}"
+            ? (record.Operations.Succeeded > 0 ? $" over {Counted.Of(record.Operations.Succeeded, "operation")} and " : " over ")
+                + Counted.Of(record.Faults.Count, "fault")
                 + (record.Operations.Unanswered > 0 ? $"; {record.Operations.Unanswered:N0} more had no answer" : "")
                 + (record.Application?.AkkaGaps.Count > 0 ? "; it met a known gap of Akka" : "")
             : $". {Secrets.Shorten(record.Sentence, MaxLetters)}");

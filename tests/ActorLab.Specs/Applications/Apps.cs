@@ -18,6 +18,8 @@ internal static class Apps
 
     public static string Stories => Path.Combine(Root, "tests/fixtures/StoryApp", Built, "StoryApp.dll");
 
+    public static string Verdicts => Path.Combine(Root, "tests/fixtures/VerdictApp", Built, "VerdictApp.dll");
+
     public static string LocalActors => Path.Combine(Root, "tests/fixtures/LocalActors", Built, "LocalActors.dll");
 
     public static string Reality => Path.Combine(Root, "tests/fixtures/Reality", Built, "Reality.dll");

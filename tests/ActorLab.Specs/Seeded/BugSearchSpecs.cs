@@ -60,7 +60,7 @@ public sealed class BugSearchSpecs : IDisposable
             """);
         Assert.Matches(
             @"(?s)A Fresh Node Joins held.*deployment +\d+ of \d+ requests lost",
-            await _here.Lab(0, "test", "--app", Apps.Shop, "--nodes=2", "--plan=plan.json", "--time=3s"));
+            await _here.Lab(0, "test", "--app", Apps.Example("shop.cs"), "--plan=plan.json", "--time=3s"));
     }
 
     public void Dispose() => _here.Dispose();

@@ -64,6 +64,9 @@ internal enum AgentEventKind
 
     /// <summary>A background service has stopped its host. The text is a clause that begins with "threw".</summary>
     ServiceFailed,
+
+    /// <summary>Some of the program's own requests have ended: see <see cref="AskReport"/>.</summary>
+    Asked,
 }
 
 /// <summary>

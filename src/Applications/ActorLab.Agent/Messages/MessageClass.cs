@@ -12,7 +12,7 @@ internal sealed class MessageClass
     public MessageClass(Type type, IRecordedHost host)
     {
         var generic = type.IsGenericType ? type.GetGenericTypeDefinition() : null;
-        Promised = generic == typeof(FutureActorRef<>) || generic == typeof(WatchedPromise<>) ? type.GenericTypeArguments[0] : null;
+        Promised = generic == typeof(FutureActorRef<>) || generic == typeof(RecordedPromise<>) ? type.GenericTypeArguments[0] : null;
         IsOfLab = type.Assembly == typeof(MessageClass).Assembly;
         IsOfProgram = host.IsOfProgram(type.Assembly);
         IsOfDotNet = !IsOfProgram && type.Namespace?.StartsWith("System", StringComparison.Ordinal) == true;

@@ -92,7 +92,9 @@ internal static class AppJudges
 
     private static RunFinding JudgeCheck(AppWorkload all, string claim, History history)
     {
-        var last = history.Operations.Where(one => ((PlainCall)one.Command).IsFinal).ToList();
+        // A check that fails is repeated, and only a failure that has lasted counts.
+        var last = history.Operations.Where(one => ((PlainCall)one.Command).IsFinal)
+            .GroupBy(one => one.Client, (_, attempts) => attempts.Last()).ToList();
         if (last.Count > 0 && last.TrueForAll(one => one.Reply is System.Text.Json.Nodes.JsonObject))
         {
             return new(claim, Basis.Clients, RunVerdict.Undecided, AgentJson.Read<NoEvidence>($"{last[0].Reply}").Why);

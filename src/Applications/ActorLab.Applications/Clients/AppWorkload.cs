@@ -87,8 +87,22 @@ internal sealed class AppWorkload(Application application) : IWorkload
 
     public string? KeyOf(ScheduledOperation operation) => AppJudges.KeyIn(CallOf(operation).Command);
 
-    public Call Next(Address client, long number, int seed, int users) =>
-        Draw(client, number + (Script is null ? 0 : ScheduledOperation.MaxPerRun), seed, onlyReads: Script is not null);
+    public Call Next(Address client, long number, int seed, int users)
+    {
+        if (Script is null)
+        {
+            return Draw(client, number, seed, onlyReads: false);
+        }
+
+        // Beside a script, reads are sent only to see the nodes recover.
+        var call = Draw(client, number + ScheduledOperation.MaxPerRun, seed, onlyReads: true);
+        return Readable.Any() ? call with { IsProbe = true } : call;
+    }
+
+    public Task AwaitIdle(IRunNodes nodes, CancellationToken cancellationToken) =>
+        application.Workloads.Any(one => one.Kind == WorkloadKind.Check)
+            ? WorkInFlight.AwaitEnd(nodes, this, cancellationToken)
+            : Task.CompletedTask;
 
     public Seq<Call> Last(bool isFinal)
     {
@@ -203,7 +217,7 @@ internal sealed class AppWorkload(Application application) : IWorkload
         var drawn = DrawnFor(client);
         if (drawn.Count == 0)
         {
-            return Plain(client, OperationRunner.Membership, Member, null);
+            return Plain(client, OperationRunner.Membership, Member, null) with { IsProbe = true };
         }
 
         var dice = new Random(seed);
@@ -243,5 +257,8 @@ internal sealed class AppWorkload(Application application) : IWorkload
         {
             JsonValue wrong => new CallEnd(Outcome.Failed, (string)wrong!, (string)wrong!),
             var nullOrNoEvidence => new CallEnd(Outcome.Ok, nullOrNoEvidence),
-        });
+        })
+    {
+        MayFailBriefly = true,
+    };
 }

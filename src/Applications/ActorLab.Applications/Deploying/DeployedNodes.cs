@@ -84,7 +84,7 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
             request = request with { Body = order with { Members = [.. _orchestrator.Wanted.Select(host => host.Name)] } };
         }
 
-        var counts = IsCalm && !_deployments.IsCompleted && request.Body is OperationOrder;
+        var counts = IsCalm && !_deployments.IsCompleted && request.Body is OperationOrder { Workload: not OperationRunner.Membership };
         NodeAnswer? answer = null;
         try
         {

@@ -41,10 +41,15 @@ internal static class AppRuns
         return Of(nodes, workload, storm, new Pace(workload.Clients.Count, workload.Clients.Count) { After = storm.Time }, aiming);
     }
 
-    /// <summary>Takes what a missing server explains out of the verdict, and names the builds in a failed upgrade.</summary>
+    /// <summary>
+    /// Adds what the program's own requests show, takes what a missing server explains out of the verdict, and names the builds in a failed
+    /// upgrade.
+    /// </summary>
     public static RunResult Explained(DeployedNodes nodes, RunResult result)
     {
         var request = nodes.Application.Request;
+        result = UnansweredAsks.Apply(result, nodes.Reports.Judges.Requests, nodes.Recovery);
+        result = CirclingMessages.Suspect(result, nodes.Reports.Judges.HasEntities);
         return MissingServers.Apply(result with { Findings = [.. result.Findings.Select(WithBuilds)] }, nodes.ServersOutside);
 
         RunFinding WithBuilds(RunFinding finding) => finding.Verdict == RunVerdict.Broken && request.UpgradeFrom is { } older

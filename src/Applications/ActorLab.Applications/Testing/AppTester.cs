@@ -125,7 +125,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
             throw new CommandFailed(refusal);
         }
 
-        result = CirclingMessages.Suspect(AppRuns.Explained(nodes, result), nodes.Reports.Judges.HasEntities);
+        result = AppRuns.Explained(nodes, result);
         _judged.AddRange(TestRecord.Of(request, "", 0, result).Judges);
         result = result with { CutShort = result.CutShort ?? UnreachedClaims.In(_judged) };
         var record = AppRuns.RecordOf(request, nodes, result) with { Folder = folder };

@@ -4,7 +4,7 @@ namespace ActorLab.Applications;
 
 /// <summary>
 /// Regions that disagree on an entity's shard may pass its messages to each other for ever. Then no second instance starts for the
-/// <see cref="SingleInstanceJudge"/> to name. This is only for real processes: simulated nodes share their string hashes.
+/// <see cref="SingleInstanceJudge"/> to name.
 /// </summary>
 internal static class CirclingMessages
 {

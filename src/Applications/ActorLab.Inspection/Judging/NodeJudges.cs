@@ -43,6 +43,8 @@ internal sealed class NodeJudges
     /// <summary>Whether a fault has struck. An actor may then have good reason to fail for a while.</summary>
     public bool IsDisturbed { get; set; }
 
+    public ProgramRequests Requests { get; } = new();
+
     /// <inheritdoc cref="MemberViews.States"/>
     public IReadOnlyList<string> States => Locked(() => _views.States.ToList());
 
@@ -79,6 +81,10 @@ internal sealed class NodeJudges
             else if (told.Kind == AgentEventKind.Claim)
             {
                 HearClaim(host, told);
+            }
+            else if (told.Kind == AgentEventKind.Asked)
+            {
+                Requests.Hear(host, AskReport.Of(told));
             }
         }
     }

@@ -70,6 +70,7 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
         _healthySince = _cluster.CalmSince is null || isAnyDown || now < _stalledUntil ? null : _healthySince ?? now;
         _outages.RecoversWithin = RecoveryTime.For(judges.LongestWait);
         _outages.Look(_healthySince);
+        judges.Requests.Look(_healthySince);
         Requests.Advance(now);
     }
 
@@ -77,6 +78,7 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
     public LiveVerdict[] Verdicts(long now)
     {
         var instances = judges.JudgeInstances();
+        LiveVerdict[] ofOwnRequests = judges.Requests.Verdict() is { } silence ? [silence] : [];
         return
         [
             new(instances.Name, SingleInstanceJudge.Claim, instances.Verdict, instances.At ?? now, instances.Sentence)
@@ -86,6 +88,7 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
             _writes.Verdict(now),
             _cluster.Verdict,
             _outages.Verdict(now),
+            .. ofOwnRequests,
         ];
     }
 }

@@ -30,6 +30,7 @@ internal sealed class ClusterMessages : IRecordedHost
 {
     private readonly LiveCluster _cluster;
     private readonly EventLoop _loop;
+    private readonly RecordedAsks _asks;
     private readonly Func<Assembly, bool>? _isOfProgram;
 
     /// <param name="cluster">None of its nodes has started.</param>
@@ -38,6 +39,7 @@ internal sealed class ClusterMessages : IRecordedHost
     {
         _cluster = cluster;
         _loop = cluster.Loop;
+        _asks = new RecordedAsks(cluster.Judges.Requests);
         Thread = _loop.Recorded;
         _isOfProgram = isOfProgram;
         Recorder = new MessageRecorder(this, Thread);
@@ -90,6 +92,11 @@ internal sealed class ClusterMessages : IRecordedHost
     {
         var steps = Recorder.Cut();
         State = State.After(steps, Now);
+        if (_cluster.Log is not null)
+        {
+            _asks.Read(steps, Now); // The built-in application's only requests are those of its clients.
+        }
+
         return new MessageStretch(steps, State, _cluster.Log?.TakeNew() ?? []);
     }
 

@@ -80,7 +80,7 @@ internal sealed class DescribedClients
     {
         if (Phase == ClientsPhase.Finished)
         {
-            var broken = running.FindAll(verdict => verdict.Verdict == RunVerdict.Broken);
+            var broken = running.FindAll(verdict => verdict.Verdict == RunVerdict.Broken || verdict.Name == ProgramRequests.Name);
             running = [.. broken, .. _final.Where(verdict => !broken.Exists(other => other.Name == verdict.Name))];
         }
         else if (Phase == ClientsPhase.Finishing || _manifest.Demands.Scenario.Length > 0)

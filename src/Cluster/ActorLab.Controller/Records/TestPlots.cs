@@ -12,7 +12,7 @@ internal static class TestPlots
     public static IEnumerable<Plot> Of(RunResult result)
     {
         var period = Math.Max(500_000, result.Ended / MaxPeriods);
-        var periods = result.History.Operations.ToLookup(one => (one.CompletedAt ?? one.InvokedAt) / period);
+        var periods = result.Requests.Operations.ToLookup(one => (one.CompletedAt ?? one.InvokedAt) / period);
         var whole = Enumerable.Range(0, (int)Math.Max(1, result.Ended / period)).Select(number => (At: (number + 0.5) * period / 1e6, Operations: periods[number])).ToList();
         var time = new Axis("seconds", 0, Math.Max(1, result.Ended / 1e6));
         var bands = BandsOf(result);

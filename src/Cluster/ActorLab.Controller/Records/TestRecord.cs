@@ -125,14 +125,14 @@ internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, 
 
     public static OperationFigures Of(RunResult result)
     {
-        var micros = result.History.Operations.Where(one => one.Outcome == Outcome.Ok)
+        var micros = result.Requests.Operations.Where(one => one.Outcome == Outcome.Ok)
             .Select(one => one.CompletedAt!.Value - one.InvokedAt).Order().ToList();
         return new(
             micros.Count, result.Count(Outcome.Failed), result.Count(Outcome.Unknown),
             Math.Round(micros.Count * 1e6 / Math.Max(1, result.Ended), 1),
             Millis(micros, 0.5), Millis(micros, 0.99))
         {
-            SucceededUnderFaults = result.History.Operations.Count(one => one.Outcome == Outcome.Ok && one.CompletedAt <= result.HealedAt),
+            SucceededUnderFaults = result.Requests.Operations.Count(one => one.Outcome == Outcome.Ok && one.CompletedAt <= result.HealedAt),
             Unanswered = result.Unanswered,
             Calm = result.Calm.Count,
             CalmUnanswered = result.Calm.Count(Silence.IsUnanswered),

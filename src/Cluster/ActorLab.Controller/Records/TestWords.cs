@@ -8,11 +8,15 @@ internal static class TestWords
     public static Cell WordOf(RunVerdict verdict) =>
         verdict == RunVerdict.NotReached ? Cell.Dim("not judged") : new Cell(verdict.ToWord(), verdict.ToTone());
 
-    public static string OperationsOf(TestRecord record) => record.Operations is var figures && figures.Succeeded == 0
-        ? $"none succeeded, {figures.Failed:N0} failed, {UnknownOf(figures)}"
-        : $"{figures.Succeeded:N0} succeeded ({figures.SucceededUnderFaults:N0} before the healing, {figures.PerSecond:#,0.#} a second), "
-          + $"{figures.Failed:N0} failed, {UnknownOf(figures)}; "
-          + $"median {figures.MedianMillis:0.#} ms, 99th percentile {figures.P99Millis:#,0.#} ms";
+    public static string OperationsOf(TestRecord record) => record.Operations switch
+    {
+        { Succeeded: 0, Failed: 0, Unknown: 0 } => "none",
+        { Succeeded: 0 } figures => $"none succeeded, {figures.Failed:N0} failed, {UnknownOf(figures)}",
+        var figures =>
+            $"{figures.Succeeded:N0} succeeded ({figures.SucceededUnderFaults:N0} before the healing, {figures.PerSecond:#,0.#} a second), "
+            + $"{figures.Failed:N0} failed, {UnknownOf(figures)}; "
+            + $"median {figures.MedianMillis:0.#} ms, 99th percentile {figures.P99Millis:#,0.#} ms",
+    };
 
     public static string FaultsOf(TestRecord record) => record.Faults.Count == 0 ? "none"
         : string.Join(", ", record.Faults.CountBy(fault => fault.Kind).Select(kind => kind.Key switch

@@ -14,7 +14,7 @@ internal static class CalmOperations
     /// <summary>Only operations from before the healing count: the last reads are repeated, and would outnumber the workload.</summary>
     public static Seq<HistoryOperation> Of(RunResult result, TimeSpan recoversWithin)
     {
-        var load = result.History.Operations.Where(one => one.InvokedAt < result.HealedAt && one.Reason != RunClients.Abandoned).ToList();
+        var load = result.Requests.Operations.Where(one => one.InvokedAt < result.HealedAt && one.Reason != RunClients.Abandoned).ToList();
         var serving = load.Where(one => one.Outcome == Outcome.Ok).Select(one => one.Client.Node).ToHashSet();
         var coming = new Queue<Bite>(Disturbances(result.Faults).OrderBy(fault => fault.From));
         var calm = new List<HistoryOperation>();

@@ -11,6 +11,12 @@ internal sealed record Call(Address Client, object Command, NodeRequest Request,
 {
     /// <summary>For one of <see cref="IWorkload.First"/>: how long after the start it is sent.</summary>
     public TimeSpan After { get; init; }
+
+    /// <summary>Whether the lab sends it only to look at the nodes. The judges read it, and the figures of a run leave it out.</summary>
+    public bool IsProbe { get; init; }
+
+    /// <summary>For one of <see cref="IWorkload.Last"/>: whether it is repeated while it fails, because only a lasting failure counts.</summary>
+    public bool MayFailBriefly { get; init; }
 }
 
 /// <summary>How an operation ended: see <see cref="HistoryOperation"/>.</summary>
@@ -37,6 +43,9 @@ internal interface IWorkload
 
     /// <summary>Sent once each, without waiting for each other.</summary>
     Seq<Call> First => [];
+
+    /// <summary>Waits until the nodes have finished what the operations began. No operation is under way any more.</summary>
+    Task AwaitIdle(IRunNodes nodes, CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>Reads that are sent after recovery, again and again until all nodes give the same answers.</summary>
     /// <param name="isFinal">Whether they are sent for the last time, so that their answers count.</param>

@@ -73,7 +73,10 @@ internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, 
     /// <summary>See <see cref="CalmOperations"/>.</summary>
     public Seq<HistoryOperation> Calm { get; init; }
 
-    public int Unanswered => History.Operations.Count(Silence.IsUnanswered);
+    /// <summary>The history without the lab's own probes. All counts and latencies are of these.</summary>
+    public History Requests { get => field ?? History; init; }
+
+    public int Unanswered => Requests.Operations.Count(Silence.IsUnanswered);
 
     /// <summary>The earliest thing that broke. What the processes did is mostly a consequence, so it comes last.</summary>
     public RunFinding? Failure => Findings.Where(one => one.Verdict == RunVerdict.Broken).MinBy(one => (one.Basis == Basis.Nodes, one.At ?? long.MaxValue));
@@ -83,8 +86,9 @@ internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, 
     /// <summary>The verdict's reason.</summary>
     public string Sentence => Failure is { } failure ? $"{failure.Name}: {failure.Sentence}" : Doubt
         ?? $"{string.Join(", ", Findings.Where(one => one.Verdict == RunVerdict.Holds).Select(one => one.Name))} held "
-        + $"over {Counted.Of(Count(Outcome.Ok), "successful operation")} and {Counted.Of(Faults.Count, "fault")}."
-        + (Unanswered > 0 ? $" {Unanswered:N0} of {Counted.Of(History.Operations.Count, "operation")} had no answer." : "");
+        + (Requests.Operations.IsEmpty ? "over " : $"over {Counted.Of(Count(Outcome.Ok), "successful operation")} and ")
+        + $"{Counted.Of(Faults.Count, "fault")}."
+        + (Unanswered > 0 ? $" {Unanswered:N0} of {Counted.Of(Requests.Operations.Count, "operation")} had no answer." : "");
 
     /// <summary>Replayed turns are an extra: where they are missing, a judge of the history is enough.</summary>
     private string? Doubt
@@ -92,8 +96,9 @@ internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, 
         get
         {
             var byClients = Findings.Any(one => one is { Basis: Basis.Clients, Verdict: RunVerdict.Holds });
+            var hasSuccess = History.Operations.Any(one => one.Outcome == Outcome.Ok);
             return CutShort
-                ?? (Count(Outcome.Ok) == 0 ? $"No operation succeeded, so there is nothing to judge. {CommonestReason}".TrimEnd() : null)
+                ?? (!hasSuccess ? $"No operation succeeded, so there is nothing to judge. {CommonestReason}".TrimEnd() : null)
                 ?? (Findings.FirstOrDefault(one => one.Verdict == RunVerdict.Undecided && !(byClients && one.Basis == Basis.Turns)) is { } open
                     ? $"{open.Name}: {open.Sentence}"
                     : Findings.Any(one => one is { Basis: not Basis.Nodes, Verdict: RunVerdict.Holds }) ? null
@@ -108,5 +113,5 @@ internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, 
     public RunResult With(Seq<RunFinding> later) =>
         this with { Findings = [.. Findings.Where(one => later.All(other => other.Name != one.Name)), .. later] };
 
-    public int Count(Outcome outcome) => History.Operations.Count(one => one.Outcome == outcome);
+    public int Count(Outcome outcome) => Requests.Operations.Count(one => one.Outcome == outcome);
 }

@@ -17,6 +17,7 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
 
     private readonly Lock _gate = new();
     private readonly List<HistoryOperation> _operations = [];
+    private readonly HashSet<int> _placesOfProbes = [];
     private readonly Dictionary<Address, long> _sent = [];
     private readonly ConcurrentDictionary<Address, long> _drawn = [];
     private long _succeeded;
@@ -37,6 +38,10 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
 
     public int Count => _operations.Count;
 
+    /// <summary>How many operations are not probes.</summary>
+    public int Requests => _operations.Count - _placesOfProbes.Count;
+
+    /// <summary>How many of the <see cref="Requests"/> have succeeded.</summary>
     public long Succeeded => Interlocked.Read(ref _succeeded);
 
     public History ToHistory()
@@ -44,6 +49,15 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
         lock (_gate)
         {
             return new History([.. _operations]);
+        }
+    }
+
+    /// <summary>The history without the lab's own probes: see <see cref="Call.IsProbe"/>.</summary>
+    public History ToRequests()
+    {
+        lock (_gate)
+        {
+            return new History([.. _operations.Where((_, place) => !_placesOfProbes.Contains(place))]);
         }
     }
 
@@ -92,7 +106,7 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
             }
         }
 
-        Interlocked.Add(ref _succeeded, outcome == Outcome.Ok ? 1 : 0);
+        Interlocked.Add(ref _succeeded, outcome == Outcome.Ok && !call.IsProbe ? 1 : 0);
         workload.Note(operation);
         Ended?.Invoke(operation);
         return operation;
@@ -113,6 +127,11 @@ internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Ta
             var operation = new HistoryOperation(call.Client, number, call.Command, Now, null, Outcome.Unknown, null);
             if (KeepsHistory)
             {
+                if (call.IsProbe)
+                {
+                    _placesOfProbes.Add(_operations.Count);
+                }
+
                 _operations.Add(operation);
             }
 

@@ -83,13 +83,14 @@ internal sealed class Runner
             await EndLoad(Drain).ConfigureAwait(false);
         }
 
-        _progress($"judging {Counted.Of(_clients.Count, "operation")}");
+        _progress($"judging {Counted.Of(_clients.Requests, "operation")}");
         var history = _clients.ToHistory();
         var findings = await Judge(history, recovery, isWhole && recovery is not null, stopped).ConfigureAwait(false);
         var result = new RunResult(_clients.Began, history, _bites.Bites(history, _clients.Began), healedAt, recovery, findings)
         {
             CutShort = isWhole ? null : $"The run was interrupted after {healedAt / 1e6:0.0} s, and nothing had broken until then.",
             FirstFaultAt = _bites.FirstFaultAt(_clients.Began),
+            Requests = _clients.ToRequests(),
         };
         result = result with { Calm = CalmOperations.Of(result, _run.RecoversWithin) };
         result = result with { Findings = _run.Excuse?.Invoke(result, _run.Judges, stopped) ?? findings };
@@ -126,7 +127,7 @@ internal sealed class Runner
             while (TimeSpan.FromMicroseconds(_clients.Now) is var now && now < _run.Time && !broken.IsCompleted && !load.IsFaulted
                 && _clients.Count < RunClients.MaxOperations && !_run.IsTimeUp())
             {
-                _progress($"{now.TotalSeconds:0} of {_run.Time.TotalSeconds:0} s: {_clients.Succeeded:N0} of {Counted.Of(_clients.Count, "operation")} "
+                _progress($"{now.TotalSeconds:0} of {_run.Time.TotalSeconds:0} s: {_clients.Succeeded:N0} of {Counted.Of(_clients.Requests, "operation")} "
                     + $"succeeded, {Counted.Of(_bites.Count, "fault")}");
                 await Task.Delay(Poll, stopped).ConfigureAwait(false);
             }
@@ -165,33 +166,7 @@ internal sealed class Runner
         stopped.ThrowIfCancellationRequested();
     }
 
-    private async Task ReadLast(CancellationToken stopped)
-    {
-        var deadline = _clients.Now + (long)_run.RecoversWithin.TotalMicroseconds;
-        var isSettled = false;
-        while (!(isSettled = await Agree(isFinal: false).ConfigureAwait(false)) && _clients.Now < deadline)
-        {
-            _progress("waiting for the replicas to agree");
-            await Task.Delay(5 * Poll, stopped).ConfigureAwait(false);
-        }
-
-        await Agree(isFinal: true).ConfigureAwait(false);
-
-        async Task<bool> Agree(bool isFinal)
-        {
-            var reads = await Task.WhenAll(_run.Workload.Last(isFinal).Select(Read)).ConfigureAwait(false);
-            stopped.ThrowIfCancellationRequested();
-            return reads.All(read => read.Outcome == Outcome.Ok)
-                && reads.GroupBy(read => read.Command, read => read.Reply?.ToString()).All(replies => replies.Distinct().Count() == 1);
-        }
-
-        // Nodes that have just answered may still lose one read, such as to a shard that moves.
-        async Task<HistoryOperation> Read(Call call)
-        {
-            var read = await _clients.Send(call, stopped).ConfigureAwait(false);
-            return isSettled && read.Outcome == Outcome.Unknown ? await _clients.Send(call, stopped).ConfigureAwait(false) : read;
-        }
-    }
+    private Task ReadLast(CancellationToken stopped) => new LastReads(_run, _clients, _progress).Send(stopped);
 
     /// <returns>What the <see cref="WriteProbe"/> finds, and what its writes have broken in the nodes, such as by ending one.</returns>
     private async Task<Seq<RunFinding>> TryWrites(History history, CancellationToken stopped)

@@ -29,7 +29,7 @@ internal static class Silence
         var hadFaults = CalmOperations.Disturbances(result.Faults).Any();
 
         // The calm part of a storm may be short, and does not outweigh a run that mostly succeeded.
-        var succeeded = result.History.Operations.Count(one => one.Outcome == Outcome.Ok && one.InvokedAt < result.HealedAt);
+        var succeeded = result.Requests.Operations.Count(one => one.Outcome == Outcome.Ok && one.InvokedAt < result.HealedAt);
         if (succeeded < result.Unanswered && JudgeAnswers(result.Calm.Count, unanswered.Count, hadFaults) is { } finding)
         {
             yield return finding with { Sentence = $"{finding.Sentence} {unanswered[^1].Reason}".TrimEnd() };
@@ -47,7 +47,7 @@ internal static class Silence
     /// <returns>Null if enough were answered.</returns>
     public static RunFinding? JudgeAnswers(long calm, long unanswered, bool hadFaults)
     {
-        if (2 * unanswered <= calm || (hadFaults && unanswered < MinUnansweredBetweenFaults))
+        if (!AreTooMany(calm, unanswered, hadFaults))
         {
             return null;
         }
@@ -56,6 +56,10 @@ internal static class Silence
             MostAnswered, Basis.Nodes, RunVerdict.Undecided,
             $"While no fault was in force, {unanswered:N0} of {Counted.Of(calm, "operation")} had no answer, so too little was judged.");
     }
+
+    /// <summary>The rule of <see cref="JudgeAnswers"/>.</summary>
+    public static bool AreTooMany(long calm, long unanswered, bool hadFaults) =>
+        2 * unanswered > calm && (!hadFaults || unanswered >= MinUnansweredBetweenFaults);
 
     /// <summary>For each node that had stopped answering when the history ended, the first request of its silence.</summary>
     public static List<HistoryOperation> Onsets(History history)

@@ -4,9 +4,9 @@ using Akka.Event;
 
 namespace ActorLab.Agent;
 
-/// <summary>The lab's provider in a process that records its messages. It gives each Ask a promise that is watched.</summary>
+/// <summary>The lab's provider in a process that records its messages. It gives each Ask a promise that is recorded.</summary>
 internal sealed class RecordingProvider(string systemName, Settings settings, EventStream eventStream)
-    : LabProvider(systemName, settings, eventStream), IActorRefProvider
+    : LabProvider(systemName, settings, eventStream)
 {
     private ProcessMessages? _messages;
 
@@ -27,20 +27,17 @@ internal sealed class RecordingProvider(string systemName, Settings settings, Ev
         base.Init(system);
     }
 
-    FutureActorRef<T> IActorRefProvider.CreateFutureRef<T>(TaskCompletionSource<T> tcs)
-    {
-        var plain = CreateFutureRef(tcs);
-        return _messages is null ? plain : new WatchedPromise<T>(tcs, plain.Path, plain.Provider, _messages);
-    }
+    protected override WatchedPromise<T> NewPromise<T>(TaskCompletionSource<T> result, FutureActorRef<T> plain, AskWatch watch) =>
+        _messages is null
+            ? base.NewPromise(result, plain, watch)
+            : new RecordedPromise<T>(result, plain.Path, plain.Provider, watch, _messages);
 }
 
 /// <summary>Akka's promise, which tells <see cref="ProcessMessages"/> of its question, its answer and its end.</summary>
-internal sealed class WatchedPromise<T>(
-    TaskCompletionSource<T> result, ActorPath path, IActorRefProvider provider, ProcessMessages messages)
-    : FutureActorRef<T>(result, path, provider)
+internal sealed class RecordedPromise<T>(
+    TaskCompletionSource<T> result, ActorPath path, IActorRefProvider provider, AskWatch watch, ProcessMessages messages)
+    : WatchedPromise<T>(result, path, provider, watch)
 {
-    private readonly Task _answer = result.Task;
-
     public override void DeliverAsk(object message, ICanTell destination)
     {
         ProcessMessages.Asking = this;
@@ -53,16 +50,16 @@ internal sealed class WatchedPromise<T>(
             ProcessMessages.Asking = null;
         }
 
-        _ = _answer.ContinueWith(_ => messages.Record(recorder => recorder.EndsPromise(Provider, Path)), TaskScheduler.Default);
+        _ = Answer.ContinueWith(_ => messages.Record(recorder => recorder.EndsPromise(Provider, Path)), TaskScheduler.Default);
     }
 
     protected override void TellInternal(object message, IActorRef sender)
     {
         if (message is not null)
         {
-            messages.Record(recorder => recorder.Answers(this, message, _answer.IsCompleted));
+            messages.Record(recorder => recorder.Answers(this, message, HasEnded));
         }
 
-        ProcessMessages.Unrecorded(() => base.TellInternal(message, sender));
+        ProcessMessages.Unrecorded(() => base.TellInternal(message!, sender));
     }
 }

@@ -12,13 +12,21 @@ namespace ActorLab.Agent;
 /// </summary>
 internal class LabProvider(string systemName, Settings settings, EventStream eventStream)
     : GuardedClusterProvider(
-        systemName, NodeAgent.Current.Systems.Configure(systemName, settings, ProviderSelection.Cluster.Instance), eventStream)
+        systemName, NodeAgent.Current.Systems.Configure(systemName, settings, ProviderSelection.Cluster.Instance), eventStream),
+    IActorRefProvider
 {
+    private readonly AskWatch _asks = NodeAgent.Current.Watch.Asks;
+
     public override void Init(ActorSystemImpl system)
     {
         base.Init(system);
         NodeAgent.Current.Attach(system);
     }
+
+    FutureActorRef<T> IActorRefProvider.CreateFutureRef<T>(TaskCompletionSource<T> tcs) => NewPromise(tcs, CreateFutureRef(tcs), _asks);
+
+    protected virtual WatchedPromise<T> NewPromise<T>(TaskCompletionSource<T> result, FutureActorRef<T> plain, AskWatch watch) =>
+        new(result, plain.Path, plain.Provider, watch);
 }
 
 /// <summary>The same for an actor system that has remoting, but no cluster.</summary>

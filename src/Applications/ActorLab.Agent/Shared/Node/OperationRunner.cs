@@ -10,6 +10,9 @@ internal sealed class OperationRunner(NodeAgent node)
     /// <summary>The workload that needs no description: <c>member</c> succeeds on a member, <c>whole</c> if it sees all nodes up.</summary>
     public const string Membership = "";
 
+    /// <summary>The operation of <see cref="Membership"/> whose reply counts the process's writes to journals.</summary>
+    public const string Writes = "writes";
+
     private static readonly TimeSpan ClaimLimit = TimeSpan.FromSeconds(4);
 
     private readonly Lazy<ClusterApp> _app = new(node.LoadDescription);
@@ -29,6 +32,11 @@ internal sealed class OperationRunner(NodeAgent node)
         if (node.Config.HasClaims && order.Workload != AppDemands.Step && !Interlocked.Exchange(ref _triesClaims, true))
         {
             _ = KeepTryingClaims();
+        }
+
+        if (order is { Workload: Membership, F: Writes })
+        {
+            return (200, new { reply = node.Journal.Writes });
         }
 
         if (order.Workload == Membership)

@@ -14,6 +14,8 @@ internal sealed class SystemWatch(NodeAgent node)
     private readonly ConcurrentDictionary<(string, bool), bool> _claims = [];
     private readonly LogRelay _log = new();
 
+    public AskWatch Asks { get; } = new();
+
     public void Follow(ExtendedActorSystem system)
     {
         var failures = new FailureWatch(system);
@@ -57,6 +59,7 @@ internal sealed class SystemWatch(NodeAgent node)
                 AgentEvent.Tell(AgentEventKind.HeldUp, "", trouble);
             }
 
+            Asks.Report(Reported.Now).ForEach(report => report.Tell());
             Thread.Sleep(AgentEvent.TickEvery);
         }
 

@@ -1,0 +1,87 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using ActorLab.Specs.Applications;
+
+namespace ActorLab.Specs.Seeded;
+
+/// <summary>Claim: a wrong program is not green, and a correct one is not red, because of what its host does or leaves out.</summary>
+[Trait("Tier", "CI")]
+public sealed class VerdictSpecs : IDisposable
+{
+    private const string Unanswered = @"Own Requests Are Answered: While no fault was in force, \d+ of the program's \d+ Asks? .* Forgotten";
+
+    private static readonly string App = Apps.Verdicts;
+
+    private readonly Workplace _here = new();
+
+    [Fact]
+    public Task Simulated_nodes_differ_in_the_hash_codes_that_dotnet_randomizes() => RequireOwnHashes("simulate");
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public Task Real_processes_differ_in_the_same_hash_codes() => RequireOwnHashes("test", "--recovery=10s");
+
+    [Fact]
+    public async Task A_program_whose_Asks_time_out_is_undecided_under_the_default_faults() =>
+        Assert.Matches(Unanswered, await _here.Lab(3, "simulate", "--app", App, "--arg=times-out"));
+
+    [Theory]
+    [Trait("Tier", "Weekly")]
+    [InlineData("simulate", "mostly-times-out", "10s")]
+    [InlineData("simulate", "waits-for-ever", "30s")]
+    [InlineData("test", "times-out", "5s")]
+    public async Task A_program_whose_Asks_mostly_go_unanswered_is_undecided(string command, string way, string time) =>
+        Assert.Matches(Unanswered, await _here.Lab(3, command, "--app", App, $"--arg={way}", "--faults=none", $"--time={time}"));
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task A_few_timeouts_leave_a_program_green() =>
+        await _here.Lab(0, "simulate", "--app", App, "--arg=seldom-times-out", "--runs=5");
+
+    [Fact]
+    public async Task A_final_check_sees_all_work_that_was_in_flight_and_only_the_users_operations_are_counted()
+    {
+        var run = await Run(1, "simulate", "LateWork", "--faults=none", "--time=2s", "--rate=3");
+
+        var booked = Regex.Match((string)run["sentence"]!, @"(\d+) of \1 payments are booked");
+        Assert.True(booked.Success, $"{run["sentence"]}");
+        Assert.Equal(booked.Groups[1].Value, $"{run["operations"]!["succeeded"]}");
+        Assert.Equal(0, (int)run["operations"]!["failed"]!);
+    }
+
+    [Fact]
+    public async Task A_final_check_that_fails_only_briefly_holds() => await Run(0, "simulate", "BriefFailure", "--faults=none", "--time=2s");
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task A_change_that_a_watcher_would_report_leaves_the_run_undecided() => Assert.Matches(
+        @"changes \S*inbox/order.csv, which a file watcher would report",
+        await _here.Lab(3, "simulate", "--app", $"{App}#WatchedFolder", "--faults=none", "--time=2s"));
+
+    [Theory]
+    [Trait("Tier", "Weekly")]
+    [InlineData("SYNC", 0)]
+    [InlineData("OTHER", 1)]
+    public async Task A_loss_of_power_spares_a_file_only_if_it_was_synced_through_DllImport(string variable, int exit) => await _here.Lab(
+        exit, "simulate", "--app", $"{App}#NativeSync", $"--env={variable}=yes", "--faults=power.loss=5s", "--time=20s", "--runs=5",
+        "--shrink-time=0");
+
+    /// <summary>The cache of linq2db is swept every five minutes, and outlives a run.</summary>
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task The_shop_repeats_beyond_five_minutes() =>
+        await _here.Lab(0, "simulate", "--app", Apps.Example("shop.cs"), "--time=6m", "--faults=none", "--rate=1");
+
+    public void Dispose() => _here.Dispose();
+
+    private async Task RequireOwnHashes(string command, params string[] more)
+    {
+        var run = await Run(1, command, "Hashes", ["--faults=none", "--time=2s", "--rate=5", .. more]);
+        Assert.EndsWith(
+            "unsteady [] different [string ordinal span comparer generic combine tuple record anonymous]", (string)run["sentence"]!,
+            StringComparison.Ordinal);
+    }
+
+    private async Task<JsonNode> Run(int exit, string command, string description, params string[] more) => Workplace.RunsIn(
+        await _here.Lab(exit, [command, "--app", $"{App}#{description}", "--shrink-time=0", "--json", .. more])).Single();
+}
