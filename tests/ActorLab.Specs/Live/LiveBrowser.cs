@@ -22,8 +22,9 @@ internal sealed class LiveBrowser(IPlaywright playwright, IBrowser browser) : IA
     public async Task<IPage> Open(string link, string? prepare = null)
     {
         var page = await browser.NewPageAsync(new() { ViewportSize = new() { Width = 1280, Height = 720 }, ReducedMotion = ReducedMotion.Reduce });
-        page.SetDefaultTimeout((float)LabProcess.StartLimit.TotalMilliseconds);
+        page.Context.SetDefaultTimeout((float)LabProcess.StartLimit.TotalMilliseconds);
         page.PageError += (_, error) => Errors.Enqueue(error);
+        page.Context.Page += (_, tab) => tab.PageError += (_, error) => Errors.Enqueue(error);
         page.Console += (_, message) =>
         {
             if (message.Type == "error" && !message.Text.StartsWith("Failed to load resource", StringComparison.Ordinal))

@@ -57,7 +57,7 @@ public sealed class OwnActorsSpecs
         await page.EvaluateAsync("document.querySelector('akka-code').work.reset()");
         await page.RunWith("AppTest.cs", "keys: 6", "keys: 1");
         await page.Shows("akka-puzzle", "Not solved: AppTest.cs grades the puzzle");
-        await page.EvaluateAsync("localStorage.clear()");
+        await page.EvaluateAsync("localStorage.clear(); sessionStorage.clear()");
 
         var puzzles = JsonNode.Parse(File.ReadAllText(Path.Combine(Examples, "applications.json")))!.AsArray()
             .Where(application => application!["fix"] is not null && application["attack"] is null);
@@ -115,7 +115,7 @@ public sealed class OwnActorsSpecs
         await Run(page);
         await page.Shows("akka-code .results", "Greeter.cs:1");
         await page.Press("Reset…");
-        await page.Press("Discard them");
+        await page.Press("Reset");
         await page.Shows(Status, "The lab's own version runs");
         Assert.Empty(site.Errors);
     }

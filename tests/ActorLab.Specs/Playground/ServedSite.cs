@@ -107,6 +107,14 @@ internal static class PlaygroundSteps
     /// <summary>Follows a link without loading the page again.</summary>
     public static Task Visit(this IPage page, string fragment) => page.EvaluateAsync("hash => { location.hash = hash; }", fragment);
 
+    /// <summary>Opens an address in a new tab of the same profile, which shares nothing else with this one.</summary>
+    public static async Task<IPage> OpenTab(this IPage page, string address)
+    {
+        var tab = await page.Context.RunAndWaitForPageAsync(() => page.EvaluateAsync("to => { open(to, '_blank', 'noopener'); }", address));
+        await tab.WaitForLoadStateAsync();
+        return tab;
+    }
+
     public static Task HasOpened(this IPage page, string name) =>
         page.WaitForFunctionAsync("name => document.title.startsWith(`${name} `)", name);
 

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ActorLab.Lab;
@@ -8,11 +9,11 @@ using Microsoft.Playwright;
 
 namespace ActorLab.Specs.Released;
 
-/// <summary>What readers have kept from the playground of versions 0.4.0 and 0.5.0.</summary>
+/// <summary>What readers have kept from the playground of versions 0.4.0 to 0.6.0.</summary>
 [Trait("Tier", "CI")]
 public sealed class ReleasedPlaygroundSpecs
 {
-    private const string Older = "ac84e4e3", Newer = "6b8edf5c";
+    private const string Older = "ac84e4e3", Newer = "6b8edf5c", Newest = "56882af8";
 
     [ProgramFact("chromium", "chromium")]
     public async Task Each_link_shows_what_it_showed()
@@ -96,19 +97,67 @@ public sealed class ReleasedPlaygroundSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
-    public async Task A_reader_has_the_same_progress_and_code()
+    public async Task Each_link_to_a_program_or_a_lesson_shows_what_it_showed()
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open();
-        await page.SetViewportSizeAsync(1280, 1400); // the editor draws only the lines that are in view
-        await RestoreStorage(page, Newer);
-        foreach (var (fragment, lines) in Read(Newer, "reader.json")["shows"]!.AsObject())
+        foreach (var (name, link) in Read(Newest, "links.json"))
         {
-            await page.Visit(fragment);
-            await page.ReloadAsync();
-            await ShowsLines(page, "body", $"{lines}");
+            await page.Visit($"{link!["fragment"]}");
+            if (name is "new" or "dropped")
+            {
+                await page.Shows("page-notice", "This link carries code");
+                await page.Press("Run");
+            }
+
+            foreach (var line in link["shows"]!.AsArray())
+            {
+                await ShowsLines(page, name is "new" or "dropped" ? "program-console" : "main", $"{line}");
+            }
         }
 
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    public async Task A_reader_has_the_same_progress_and_code()
+    {
+        await using var site = await ServedSite.Start();
+        foreach (var release in new[] { Newer, Newest })
+        {
+            var page = await site.Open();
+            await page.SetViewportSizeAsync(1280, 1400); // the editor draws only the lines that are in view
+            await RestoreStorage(page, release);
+            foreach (var (fragment, lines) in Read(release, "reader.json")["shows"]!.AsObject())
+            {
+                await page.Visit(fragment);
+                await page.ReloadAsync();
+                await ShowsLines(page, "body", $"{lines}");
+            }
+
+            await page.CloseAsync();
+        }
+
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    public async Task A_dropped_program_has_all_its_files_also_after_an_edit_was_taken_back()
+    {
+        var stored = Read(Newest, "localStorage.json")["actorlab.code.1 program dropped drop:till"];
+        var files = JsonSerializer.Deserialize<Dictionary<string, string>>($"{stored}");
+        await using var site = await ServedSite.Start();
+        var page = await site.Open();
+        await RestoreStorage(page, Newest);
+        await page.Visit("#dropped/till");
+        await page.Replace("The till has", "The drawer has");
+        await page.Press("Your work");
+        await page.ClickAsync(".versions li:has-text('from an earlier release'):visible button:text-is('Open')");
+        await page.Shows(".editor", "The till has");
+        Assert.Equal(files, await page.DownloadFiles());
+
+        await page.Visit("#lesson/retries");
+        await page.IsAtStep(2);
         Assert.Empty(site.Errors);
     }
 

@@ -20,8 +20,10 @@ import { AkkaSettings } from "./akka-settings.js";
 import { openAkkaShare } from "./akka-share.js";
 import { AkkaWork, BANK } from "./akka-work.js";
 import { branchesOf } from "./branches.js";
+import { noticeOfLink } from "./code-panel.js";
 import { ConsolePanel } from "./console-panel.js";
 import { folderOfExample } from "./kept-code.js";
+import { stepCountOf } from "./saved-runs.js";
 import { openSpec } from "./spec.js";
 
 /** @typedef {import("./types.js").Saved} Saved */
@@ -90,7 +92,8 @@ export class AkkaPlayer extends HTMLElement {
       questions, this.#settings.opener, make("label", {}, "Speed ", transport.speed), cluster.fieldsOpener, cluster.rarerActions,
       button("Save as spec", () => openSpec(backend, () => backend.application())),
       button("What is real here?", () => this.#explain()), help, this.#plainHelp);
-    put(this.bar, this.#title, make("div", { class: "buttons" }, make("a", { href: "#new", class: "new-program" }, "New program"), menu));
+    const newProgram = make("a", { href: "#new", class: "new-program", click: this.#beginProgram.bind(this) }, "New program");
+    put(this.bar, this.#title, make("div", { class: "buttons" }, newProgram, menu));
     this.#console = new ConsolePanel(side, backend, () => this.#needsColumn());
     cluster.actions.append(nextEvent, this.#console.opener);
     cluster.actions.prepend(this.#view.actorsBar?.steps ?? "");
@@ -118,14 +121,20 @@ export class AkkaPlayer extends HTMLElement {
     this.#unfinished = undefined;
   }
 
-  /** @type {(link: import("./types.js").Link, visit?: {isTrusted?: boolean, codeKey?: string}) => Promise<boolean>} */
-  async open({ saved, question, folder = folderOfExample(BANK), edits, showsCode, drop }, { isTrusted, codeKey } = {}) {
+  /** The code of the open page. */
+  get work() {
+    return this.#code.work;
+  }
+
+  /** @type {(link: import("./types.js").Link, visit?: {isTrusted?: boolean, codeKey?: string, showsSettings?: boolean}) => Promise<boolean>} */
+  async open({ saved, question, folder = folderOfExample(BANK), edits, showsCode, drop }, { isTrusted, codeKey, showsSettings } = {}) {
     if (!saved) return false;
     const visit = this.#visits;
-    const work = new AkkaWork(folder, this.backend.notice, drop ? `drop:${drop.name}` : codeKey, edits);
-    if (drop?.files) work.changeAll(drop.files);
+    const work = new AkkaWork(folder, drop ? `drop:${drop.name}` : codeKey, edits);
+    if (drop?.files) work.begin(drop.files);
     const application = folder.name === BANK ? undefined : (await loadApplications(folder.kind)).find(({ name }) => name === folder.name);
     const run = application && !saved.branches ? await runOf({ script: application.opening, ...application }, "example") : saved;
+    const isReadersOwn = application?.script !== undefined && stepCountOf(run) > stepCountOf(await runOf(application, "example"));
     if (visit !== this.#visits) return false;
     // Settings can name types, so those of a stranger are read first, like code.
     const hasForeignSettings = saved.setup.hocon !== undefined && !isTrusted;
@@ -133,32 +142,44 @@ export class AkkaPlayer extends HTMLElement {
     this.#application = application;
     this.backend.actorsLook = needsCompiler || hasMove(run, / message /) ? {} : undefined;
     this.#next = run;
-    this.#hasBroughtRun = run === saved && Boolean(codeKey);
+    this.#hasBroughtRun = (run === saved && Boolean(codeKey)) || isReadersOwn;
     this.#code.setWork(work, drop?.name);
     this.#showCluster(folder.name === BANK);
     this.backend.choosePacks(needsCompiler);
     this.#setPhase(hasForeignSettings || needsCompiler ? "editing" : "loading");
-    this.#settings.begin(run.setup, hasForeignSettings, folder.kind === "program" && folder.name !== BANK);
+    this.#settings.begin(run.setup, hasForeignSettings || Boolean(showsSettings), folder.kind === "program" && folder.name !== BANK);
     this.#puzzle.pose(application);
     put(this.#attack, application?.attack && attackOf(application, this.backend, attack => this.#run(attack)));
     put(this.#question, question && make("details", { open: "" }, make("summary", {}, question.title), question.answer));
     this.#view.about.hidden = Boolean(question ?? this.#puzzle.posed);
     const codeShown = this.#code.show(needsCompiler || Boolean(showsCode));
     if (edits) {
-      this.backend.notice.tell("This link carries code. Read it: it runs only when you press Run.");
+      this.backend.notice.tell(noticeOfLink(work));
     } else if (hasForeignSettings) {
       this.backend.notice.tell("This link carries settings. Read them: they run only when you press Run.");
     } else if (!needsCompiler) {
       return await this.#run(run);
-    } else if (!work.isChanged || drop?.files) {
+    } else if (!showsSettings && (!work.isChanged || drop?.files)) {
       const { sentence } = this.backend.notice;
       await codeShown;
       if (visit !== this.#visits) return true;
       const running = this.#code.run();
-      if (drop) this.backend.notice.tell([...drop.remarks ?? [], sentence].join(" ").trim());
+      this.backend.notice.tell([...drop?.remarks ?? [], sentence].join(" ").trim());
       await running;
     }
     return true;
+  }
+
+  /** @param {MouseEvent} click At #new the link leads nowhere, so the program there begins anew. */
+  #beginProgram(click) {
+    const { work } = this;
+    if (location.hash !== "#new" || click.ctrlKey || click.metaKey || click.shiftKey) return;
+    click.preventDefault();
+    const isChanged = work?.isChanged;
+    if (isChanged) work.reset();
+    history.pushState(null, "", "#new");
+    dispatchEvent(new HashChangeEvent("hashchange"));
+    this.backend.notice.tell(`This is a new program.${isChanged ? " Your earlier one is under “Your work”." : ""}`);
   }
 
   /** Takes the same faults with the code that the engine has just got. A puzzle is graded on its own faults and settings. */

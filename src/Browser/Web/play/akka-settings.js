@@ -2,29 +2,17 @@
 import { button, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { createEditor } from "./editor.js";
+import { Draft, editBetween, pageAt } from "./kept-work.js";
 import { loadSettings } from "./site.js";
 
 /** @typedef {import("./types.js").Setup} Setup */
 /** @typedef {{run: (setup: Setup, keepsFaults: boolean) => Promise<boolean>, compare: (setup: Setup) => unknown}} Actions */
 
-/** Pasted settings may hold passwords, so a draft lasts only as long as its tab. */
-const DRAFT = "actorlab.hocon.1";
 const MAX_LISTED = 100;
 const HEADINGS = { doubtful: "Used, but check these", unknown: "Unknown to Akka", overridden: "Overridden", foreign: "Not used here" };
 const HINT = "Edit these, or paste your own HOCON or App.config. A section such as n2 { akka… } is for one node.";
 const OVERLAY_HINT = "Write only what you want to change. A section such as n2 { akka… } is for one node.";
 const EMPTY_OVERLAY = "# What you write here wins over the program's own settings.\n# For example: akka.loglevel = DEBUG\n";
-
-/** @type {(text?: string) => string | undefined} Stores the draft of this entry of the history if one is given, and returns it. */
-function draft(text) {
-  const key = `${DRAFT} ${history.state?.key}`;
-  try {
-    if (text !== undefined) sessionStorage.setItem(key, text);
-    return sessionStorage.getItem(key) ?? undefined;
-  } catch {
-    return text;
-  }
-}
 
 export class AkkaSettings extends HTMLElement {
   opener = button("Settings", () => this.show(Boolean(this.hidden)), { "aria-keyshortcuts": "s", "aria-pressed": "false" });
@@ -39,6 +27,9 @@ export class AkkaSettings extends HTMLElement {
   #setup = { name: "" };
   /** @type {string | undefined} Undefined until it is edited. */
   #text;
+  /** @type {Draft | undefined} */
+  #draft;
+  #firstText = "";
   #isOverlay = false;
   #backend;
   #actions;
@@ -72,7 +63,8 @@ export class AkkaSettings extends HTMLElement {
   begin(setup, isShown, isOverlay = false) {
     this.#setup = setup;
     this.#isOverlay = isOverlay;
-    this.#text = draft() ?? setup.hocon;
+    this.#draft = new Draft({ kind: "settings", ...pageAt(location.hash) });
+    this.#text = this.#draft.content ?? setup.hocon;
     this.#compare.disabled = true;
     this.#editor?.then(editor => editor.forget(), () => {});
     put(this.#numbers);
@@ -86,13 +78,21 @@ export class AkkaSettings extends HTMLElement {
     this.opener.ariaPressed = String(isShown);
     if (!isShown) return;
     try {
-      this.#editor ??= createEditor(this.#place, { onChange: text => { this.#text = draft(text); }, onRun: () => this.#run(true) });
-      const text = this.#text ?? (this.#isOverlay ? EMPTY_OVERLAY : await loadSettings());
+      this.#editor ??= createEditor(this.#place, { onChange: text => this.#change(text), onRun: () => this.#run(true) });
+      this.#firstText = this.#isOverlay ? EMPTY_OVERLAY : await loadSettings();
+      const text = this.#text ?? this.#firstText;
       (await this.#editor).show("settings.hocon", text, false);
     } catch (error) {
       this.#editor = undefined;
       this.#backend.notice.tell(error);
     }
+  }
+
+  /** @param {string} text */
+  #change(text) {
+    const { removed, line } = editBetween(this.#text ?? this.#firstText, text);
+    this.#text = text;
+    this.#draft?.keep(text, line, removed);
   }
 
   /** @param {import("../run/frames.js").SettingFrame[]} parameters */

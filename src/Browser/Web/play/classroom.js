@@ -3,11 +3,17 @@ import { make } from "../base/dom.js";
 import { pointAt, spotlight } from "../run/spotlight.js";
 import { textOf } from "./drop.js";
 import { Engine } from "./engine.js";
+import { addVersion } from "./kept-work.js";
 import { Tour } from "./lesson.js";
 import { placeInCourse, placeOfOwn, placeOfPuzzle } from "./lesson-place.js";
 import { algorithmOf, index, loadJson } from "./site.js";
 
 /** @typedef {import("./lesson-run.js").LessonFile} LessonFile */
+/**
+ * @typedef {object} LessonVisit
+ * @property {AbortSignal} left Aborted when the reader goes elsewhere.
+ * @property {"front" | "version"} [arrival] Whether the reader has come from the front page, or has opened a kept version.
+ */
 
 const MAX_KIBIBYTES = 64;
 const SECONDS_TO_READ = 60;
@@ -24,17 +30,19 @@ let own;
 /**
  * @param {Element} room
  * @param {{file: LessonFile, place: import("./lesson-place.js").Place, level?: number}} lesson With a level, it begins anew there.
- * @param {AbortSignal} left Aborted when the reader goes elsewhere.
+ * @param {LessonVisit} visit
  */
-async function show(room, { file, place, level }, left) {
+async function show(room, { file, place, level }, { left, arrival }) {
   await styled;
   if (left.aborted) return;
-  const isNew = tour?.place.address !== place.address;
+  const isNew = tour?.place.address !== place.address || arrival === "version";
   if (!tour || isNew) {
     tour?.close();
     tour = new Tour(file, place);
   }
-  if (isNew || level) tour.begin(level);
+  if (level) tour.begin(level);
+  else if (isNew || (arrival === "front" && tour.isAwayFromPlace)) tour.resume(arrival === "front");
+  if (level) history.replaceState(history.state, "", place.address); // A reload returns to the reader's step.
   const { element } = tour;
   left.addEventListener("abort", () => {
     element.remove();
@@ -46,20 +54,19 @@ async function show(room, { file, place, level }, left) {
   tour.highlight();
 }
 
-/** @type {(room: Element, address: string[], left: AbortSignal) => Promise<void>} The address is a name, and perhaps a level's number. */
-export async function openLesson(room, [name = "", level], left) {
+/** @type {(room: Element, address: string[], visit: LessonVisit) => Promise<void>} The address is a name, and perhaps a level's number. */
+export async function openLesson(room, [name = "", level], visit) {
   if (!index.lessons.some(known => known.name === name)) throw new Error(`The playground has no lesson called “${name.slice(0, 60)}”.`);
   const place = placeInCourse(name);
-  await show(room, { file: await loadJson(`lessons/${name}.json`), place, level: Number(level) || undefined }, left);
-  if (level && !left.aborted) history.replaceState(history.state, "", place.address); // A reload returns to the reader's step.
+  await show(room, { file: await loadJson(`lessons/${name}.json`), place, level: Number(level) || undefined }, visit);
 }
 
-/** @type {(room: Element, puzzle: import("./types.js").Puzzle, left: AbortSignal) => Promise<void>} */
-export async function openPuzzle(room, puzzle, left) {
+/** @type {(room: Element, puzzle: import("./types.js").Puzzle, visit: LessonVisit) => Promise<void>} */
+export async function openPuzzle(room, puzzle, visit) {
   const levels = await loadJson(`levels/${algorithmOf(puzzle.name)?.name}.json`);
   const place = placeOfPuzzle(puzzle);
-  const isOver = tour?.place.address === place.address && tour.isFinished;
-  await show(room, { file: levels[puzzle.name], place, level: isOver ? 1 : undefined }, left);
+  const isOver = tour?.place.address === place.address && tour.isFinished && visit.arrival !== "version";
+  await show(room, { file: levels[puzzle.name], place, level: isOver ? 1 : undefined }, visit);
 }
 
 /** @param {File} file */
@@ -81,8 +88,14 @@ export async function readOwnLesson({ name, text }) {
   return file;
 }
 
-/** @type {(room: Element, file: LessonFile, left: AbortSignal) => Promise<void>} */
-export function openOwnLesson(room, file, left) {
-  const level = history.state?.step ? undefined : Number(location.hash.split("/")[2]) || undefined;
-  return show(room, { file, place: placeOfOwn(location.hash), level }, left);
+/** @type {(file: LessonFile, name: string) => void} The open address holds its text, so a version that leads there keeps it. */
+export function keepOwnLesson(file, name) {
+  const address = location.hash;
+  addVersion({ kind: "lesson", name: address, address, title: file.first.title }, JSON.stringify({ step: 1, actions: [] }), `The file ${name}`);
+}
+
+/** @type {(room: Element, file: LessonFile, visit: LessonVisit) => Promise<void>} */
+export function openOwnLesson(room, file, visit) {
+  const [form, letters, level] = location.hash.split("/");
+  return show(room, { file, place: placeOfOwn(`${form}/${letters}`), level: history.state?.step ? undefined : Number(level) || undefined }, visit);
 }

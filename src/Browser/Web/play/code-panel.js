@@ -6,6 +6,11 @@ import { Sources } from "./sources.js";
 
 /** @typedef {import("./work.js").Work} Work */
 
+/** @param {Work} work Gives what the reader is told when the code of a link opens. */
+export const noticeOfLink = work => work.differsFromLink
+  ? "This link carries code, which you have changed. Reset brings back the sender's. It runs only when you press Run."
+  : "This link carries code. Read it: it runs only when you press Run.";
+
 export class CodePanel extends HTMLElement {
   opener = button("Code", () => this.show(Boolean(this.hidden)), { "aria-keyshortcuts": "e" });
   /** It belongs beside the verdict, which must not pass for one on a text that has not run. */
@@ -22,6 +27,8 @@ export class CodePanel extends HTMLElement {
   running = {};
   #assistant;
   #isEdited = false;
+  /** @type {string | undefined} The file that the reader was last told another tab has changed. */
+  #changedElsewhere;
 
   /**
    * @param {import("./engine-backend.js").EngineBackend} backend
@@ -36,9 +43,7 @@ export class CodePanel extends HTMLElement {
     this.append(make("div", { class: "head" }, this.actions, tools), this.status, tabs.list, place, this.results);
     place.addEventListener("focusin", () => this.#warmUpForProgram());
     backend.frames.add(() => this.#sayWhoseRun());
-    addEventListener("storage", ({ key }) => {
-      if (key === this.work?.key) this.#warnOfOtherTab(this.work);
-    });
+    addEventListener("storage", () => this.checkVisibility() && this.#tellOfOtherTab());
   }
 
   get runsWhatIsShown() {
@@ -58,7 +63,8 @@ export class CodePanel extends HTMLElement {
     this.work = work;
     this.running = {};
     this.#isEdited = false;
-    this.#reset.hidden = !work.hasOriginals;
+    this.#changedElsewhere = undefined;
+    this.#reset.hidden = !work.hasOriginals && !work.hasSender;
     this.#startOver(work);
     put(this.status);
   }
@@ -69,6 +75,7 @@ export class CodePanel extends HTMLElement {
     this.opener.ariaPressed = String(isShown);
     if (!isShown || !await this.sources.load().catch(error => this.backend.notice.tell(error))) return;
     this.#warmUpForProgram();
+    this.#tellOfOtherTab();
     if (this.work?.isChanged) put(this.status, "This code has changes. They run when you press Run.");
     else this.introduce();
   }
@@ -87,6 +94,7 @@ export class CodePanel extends HTMLElement {
   changed() {
     if (!this.#isEdited) this.warmUp();
     this.#isEdited = true;
+    this.#changedElsewhere = undefined;
     this.#clearGrades();
     this.#sayWhoseRun();
     put(this.status, "Changed. Press Run or Ctrl+Enter to try it.");
@@ -142,10 +150,12 @@ export class CodePanel extends HTMLElement {
     put(this.results);
   }
 
-  /** @param {Work} work The browser keeps one version of each file, which is the one that was edited last. */
-  #warnOfOtherTab(work) {
-    const [path] = work.replacedElsewhere;
-    if (path) this.backend.notice.tell(`Another tab has changed ${path}, and the browser keeps that version. Edit it here to keep this one.`);
+  #tellOfOtherTab() {
+    const path = this.work?.changedElsewhere;
+    if (path && path !== this.#changedElsewhere) {
+      this.backend.notice.tell(`Another tab has changed ${path}. This tab keeps its own text, and “Your work” has both.`);
+    }
+    this.#changedElsewhere = path;
   }
 
   #sayWhoseRun() {
@@ -159,10 +169,13 @@ export class CodePanel extends HTMLElement {
       if (!work || work !== this.work) return;
       work.reset();
       this.#startOver(work);
+      this.#sayWhoseRun();
+      this.backend.notice.tell();
       await this.show(true);
-      await this.run();
+      if (!work.hasSender) await this.run(); // A stranger's code runs only when the reader presses Run.
     };
-    openSheet("Discard your changes?", make("p", {}, "All these files become the lab's again. This cannot be undone."),
-      make("div", { class: "buttons" }, closingButton("Keep them"), closingButton("Discard them", reset, { class: "bad" })));
+    const whose = work?.hasSender ? "what the link has" : "the lab's";
+    openSheet("Reset the code?", make("p", {}, `All these files become ${whose} again. Your version stays under “Your work”.`),
+      make("div", { class: "buttons" }, closingButton("Cancel"), closingButton("Reset", reset, { class: "primary" })));
   }
 }

@@ -6,6 +6,16 @@ import { Stopped } from "./engine.js";
 
 /** @typedef {import("./work.js").Work} Work */
 
+/** The engine's limit. */
+const MAX_BRANCHES = 20;
+
+/** @type {(saved: import("./types.js").Saved) => import("./types.js").Saved} Where the checker begins. Its way becomes another branch. */
+function startOf(saved) {
+  const { setup, branches = [] } = saved;
+  if (setup.steered && !setup.origin && branches.length < MAX_BRANCHES) return { ...saved, at: 0 };
+  return { setup: { ...setup, steered: true, file: undefined, origin: undefined } };
+}
+
 export class RunCode extends CodePanel {
   #grader = button("Grade", () => this.#grade());
   /** @type {import("./types.js").Saved | undefined} The run that the reader's code will take, when it next runs. */
@@ -53,7 +63,7 @@ export class RunCode extends CodePanel {
     if (!work || work.folder.kind === "model") return false;
     const edits = { ...work.edits };
     const isOriginal = work.folder.kind === "classic" && !work.isChanged;
-    this.#nextRun = backend.saved ?? this.#nextRun;
+    this.#nextRun = backend.whole ?? this.#nextRun;
     backend.pause();
     backend.notice.tell();
     try {
@@ -62,7 +72,8 @@ export class RunCode extends CodePanel {
       if (compiled?.task) backend.engine.packs.add("exhibits");
       const saved = this.#runAmong(await backend.useCode(compiled));
       this.running = edits;
-      if (!await backend.open(checks ? { setup: { ...saved.setup, steered: true, file: undefined, origin: undefined } } : saved)) return false;
+      if (!await backend.open(checks ? startOf(saved) : saved)) return false;
+      if (checks) backend.notice.tell(); // Earlier steps that this code cannot take do not matter to the checker.
       if (!this.runsWhatIsShown) {
         put(this.status, "It was changed while it compiled. Press Run again.");
         return false;

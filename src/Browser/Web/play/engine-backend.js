@@ -3,6 +3,7 @@ import { Listeners } from "../base/listeners.js";
 import { Backend } from "../run/backend.js";
 import { Playback } from "../run/playback.js";
 import { Engine, Lost, Stopped } from "./engine.js";
+import { hasAllOf } from "./saved-runs.js";
 import { index, load, openingOf } from "./site.js";
 
 /** @typedef {import("../run/backend.js").Frame} Frame */
@@ -39,6 +40,8 @@ export class EngineBackend extends Backend {
   #openedLength = 0;
   /** Whether the engine has been asked to open the recorded run. */
   #isEngineOpen = false;
+  /** @type {{asked: import("./types.js").Saved, shown: import("./types.js").Saved} | undefined} A run that was opened only in part. */
+  #cutShort;
 
   /** @param {import("../run/page.js").PageNotice} notice Where the reader is told what went wrong. */
   constructor(notice) {
@@ -49,6 +52,12 @@ export class EngineBackend extends Backend {
   /** The open run, as links keep it. */
   get saved() {
     return this.frame?.play?.saved;
+  }
+
+  /** The same with the steps that the running code could not take, until the reader takes others. Other code may take them again. */
+  get whole() {
+    const { saved } = this;
+    return saved && this.#cutShort && hasAllOf(this.#cutShort.shown, saved) ? this.#cutShort.asked : saved;
   }
 
   /** The moves that lead to the moment that is shown, in a run that the reader steers. */
@@ -212,11 +221,13 @@ export class EngineBackend extends Backend {
     this.busy.tell(true);
     const frame = await this.ask({ ...move, figures: this.#wantsFigures }, seconds).finally(() => this.busy.tell(--this.#waiting > 0));
     if (opened !== this.#opens) throw new Stopped("Another run is open.");
-    this.#show(frame);
+    this.#show(frame, /** @type {{saved?: import("./types.js").Saved}} */ (move).saved);
   }
 
-  /** @param {Frame} frame */
-  #show(frame) {
+  /** @type {(frame: Frame, asked?: import("./types.js").Saved) => void} The first frame of a run comes with what was asked for. */
+  #show(frame, asked) {
+    const shown = frame.play?.saved;
+    if (frame.about) this.#cutShort = frame.trouble && asked && shown ? { asked: { ...asked, setup: shown.setup }, shown } : undefined;
     this.about = frame.about ?? this.about;
     this.palettes = this.about?.palettes ?? [];
     this.firstCommand = this.palettes[0]?.commands[0]?.example ?? "";

@@ -30,7 +30,7 @@ export function askForPath(work, renamed, accept) {
 
 /** @type {(path: string, remove: () => void) => void} */
 export function confirmRemoval(path, remove) {
-  openSheet("Remove this file?", make("p", {}, make("code", {}, path), " is removed, with your changes to it."),
+  openSheet("Remove this file?", make("p", {}, make("code", {}, path), " is removed. What you wrote in it stays under “Your work”."),
     make("div", { class: "buttons" }, closingButton("Keep it"), closingButton("Remove it", remove, { class: "bad" })));
 }
 

@@ -1,41 +1,95 @@
-// Each entry of the browser's history keeps its run, so that Back and a reload lose no steps.
+// Keeps the open run. Each entry of the browser's history notes its run, for Back and a reload. A run in which the reader has done
+// something is a version too, which stays until another one has all of its steps.
+import { counted } from "../base/words.js";
+import { addVersion, Draft, newKey, pageAt, RUN, versionsOf } from "./kept-work.js";
+import { hasAllOf, haveSameSteps, stepCountOf } from "./saved-runs.js";
+import { parseStored } from "./storage.js";
 
-const PREFIX = "actorlab.run.1 ";
+/** @typedef {import("./types.js").Saved} Saved */
+/** @typedef {{saved: Saved, left?: Saved[]}} KeptRun With the runs that were left for another scenario or mode. */
+
+/** @type {(content: string | undefined) => KeptRun | undefined} */
+function runIn(content) {
+  const kept = parseStored(content);
+  return typeof kept?.saved?.setup?.name === "string" ? kept : undefined;
+}
+
+/** @param {Saved} saved A puzzle's address hides the name of its mutant, and so does this. */
+function summaryOf(saved) {
+  const { setup, branches = [] } = saved;
+  const steps = counted(stepCountOf(saved), setup.steered ? "step" : "command");
+  return `${setup.name.split(":")[0]}, ${setup.steered ? "steered" : "watched"}: ${steps}${branches.length > 1 ? `, ${branches.length} branches` : ""}`;
+}
+
+/** Gives the present entry of the history the key that its notes are under. */
+export function markEntry() {
+  if (!history.state?.key) history.replaceState({ ...history.state, key: newKey(RUN) }, "");
+}
 
 export class RunHistory {
-  /** The key of the entry whose run is open. */
-  #current = "";
-  #backends;
+  /** @type {Draft | undefined} */
+  #draft;
+  /** @type {Saved | undefined} As the last frame had it. */
+  #open;
+  /** @type {Saved[]} The runs that the page has begun by itself. */
+  #openings = [];
+  #leftRuns;
 
-  /** @param {import("./engine-backend.js").EngineBackend} backend */
-  constructor(backend) {
-    this.#backends = new Set([backend]);
-    addEventListener("pagehide", () => this.#keep());
+  /** @param {() => Saved[]} leftRuns */
+  constructor(leftRuns) {
+    this.#leftRuns = leftRuns;
+    addEventListener("pagehide", () => this.leave());
   }
 
   /** @param {import("./engine-backend.js").EngineBackend} backend Of all that are watched, at most one has an open run. */
   watch(backend) {
-    this.#backends.add(backend);
+    backend.frames.add(() => backend.whole && this.#follow(backend.whole));
   }
 
-  /** @returns {import("./types.js").Link | undefined} What the entry that has just been entered showed before. */
+  /** @returns {KeptRun | undefined} What the entry that has just been entered showed before. */
   enter() {
-    this.#keep();
-    if (!history.state?.key) history.replaceState({ ...history.state, key: `${PREFIX}${Date.now()} ${Math.random()}` }, "");
-    this.#current = history.state.key;
-    try {
-      return JSON.parse(sessionStorage.getItem(this.#current) ?? "null") ?? undefined;
-    } catch {
-      return undefined;
-    }
+    this.#draft = new Draft({ kind: "run", ...pageAt(location.hash) });
+    this.#open = undefined;
+    this.#openings = [];
+    return runIn(this.#draft.content);
   }
 
-  #keep() {
-    const { saved } = [...this.#backends].find(backend => backend.saved) ?? {};
-    try {
-      if (saved) sessionStorage.setItem(this.#current, JSON.stringify({ saved }));
-    } catch (error) {
-      console.debug("The browser does not keep this run.", error);
-    }
+  /** Notes the moment that is shown. A version that the reader has removed does not come back. */
+  leave() {
+    const saved = this.#open;
+    if (!saved) return;
+    this.#note(saved);
+    if (this.#versions().some(known => haveSameSteps(known.saved, saved))) this.#keep(saved);
+  }
+
+  /** @param {Saved} saved */
+  #follow(saved) {
+    const before = this.#open;
+    const isSame = before && haveSameSteps(before, saved);
+    const isOtherVariant = saved.setup.name !== before?.setup.name || saved.setup.steered !== before.setup.steered;
+    if (!before || (isOtherVariant && stepCountOf(saved) <= 1)) this.#openings.push(saved); // A steered run may take its first step itself.
+    if (before && !isSame && !hasAllOf(saved, before)) this.leave();
+    this.#open = saved;
+    if (!before || isSame) return;
+    this.#note(saved);
+    if (!this.#openings.some(opening => hasAllOf(opening, saved))) this.#keep(saved);
+  }
+
+  /** @param {Saved} saved */
+  #note(saved) {
+    this.#draft?.note(JSON.stringify({ saved, left: this.#leftRuns() }));
+  }
+
+  #versions() {
+    const versions = this.#draft ? versionsOf(this.#draft.subject) : [];
+    return versions.flatMap(version => [runIn(version.content)].flatMap(kept => kept ? [{ version, saved: kept.saved }] : []));
+  }
+
+  /** @param {Saved} saved */
+  #keep(saved) {
+    const versions = this.#versions();
+    if (!this.#draft || versions.some(known => hasAllOf(known.saved, saved) && !hasAllOf(saved, known.saved))) return;
+    const outgrown = versions.filter(known => hasAllOf(saved, known.saved)).map(known => known.version);
+    addVersion(this.#draft.subject, JSON.stringify({ saved }), summaryOf(saved), outgrown);
   }
 }

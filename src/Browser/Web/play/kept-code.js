@@ -1,25 +1,16 @@
 // Which of a reader's Akka.NET code this browser keeps, and the links that lead to it.
+import { codeNamesUnder, codeOf, removeCode } from "./kept-work.js";
 import { AKKA, index } from "./site.js";
 
 /** @typedef {import("./types.js").Link} Link */
 
-/** A Work stores its edits under these keys. */
-const RELEASED = "actorlab.code.1 actors ";
-const DROPPED = "actorlab.code.1 program dropped drop:";
+/** How the name of a dropped program's Work begins. */
+const DROPPED = "program dropped drop:";
 
-/** @param {string} prefix Gives the rest of each key that begins with it. */
-function keptUnder(prefix) {
-  try {
-    return Object.keys(localStorage).filter(key => key.startsWith(prefix)).map(key => key.slice(prefix.length)).sort();
-  } catch {
-    return [];
-  }
-}
-
-export const droppedNames = () => keptUnder(DROPPED);
+export const droppedNames = () => codeNamesUnder(DROPPED);
 
 /** @param {string} name */
-export const forgetDropped = name => localStorage.removeItem(DROPPED + name);
+export const forgetDropped = name => removeCode(DROPPED + name, `#dropped/${name}`);
 
 /**
  * Changes to an example that were made before it was a whole program are kept as the kind "actors". Its address leads to those.
@@ -27,7 +18,16 @@ export const forgetDropped = name => localStorage.removeItem(DROPPED + name);
  * @returns {import("./types.js").Folder}
  */
 export const folderOfExample = name =>
-  ({ kind: index.actors.some(known => known.name === name) && keptUnder(RELEASED).includes(name) ? "actors" : "program", name });
+  ({ kind: index.actors.some(known => known.name === name) && (codeOf(`actors ${name}`) ?? "{}") !== "{}" ? "actors" : "program", name });
+
+/** @type {(work: string) => string | undefined} By the name of a Work. That of a link's code does not hold the link. */
+export function addressOfCode(work) {
+  const [kind, name, ofLink] = work.split(" ");
+  if (work.startsWith(DROPPED)) return `#dropped/${work.slice(DROPPED.length)}`;
+  if (ofLink) return undefined;
+  const ofProgram = name === "new" ? "#new" : `#${AKKA}/${name}/program`;
+  return { classic: `#code/${name}`, own: "#own", exercise: `#exercise/${name}`, actors: `#${AKKA}/${name}`, program: ofProgram }[kind];
+}
 
 /** @param {string} wanted Gives a name for an address that no kept program has, so that a drop replaces nothing. */
 export function freeName(wanted) {

@@ -46,11 +46,12 @@ export class LessonCode {
    * @param {import("../run/shots.js").ShotBackend} backend
    * @param {Record<string, string> | undefined} files The lesson's own programs. Without them, it shows the files of the bank.
    * @param {import("./lesson-editor.js").Move} move
+   * @param {import("./lesson-attempt.js").KeptAttempt} attempt
    */
-  constructor(backend, files, move) {
+  constructor(backend, files, move, attempt) {
     this.#backend = backend;
     this.#files = files;
-    this.#editor = new LessonEditor(move);
+    this.#editor = new LessonEditor(move, attempt);
     put(this.element, this.#title, this.#lines, this.#editor.element);
     backend.frames.add(() => this.#draw());
   }
@@ -71,6 +72,11 @@ export class LessonCode {
   /** @param {string} line The move that a hint has marked. */
   suggest(line) {
     this.#editor.suggest(line);
+  }
+
+  /** Another attempt has begun, which has its own text. */
+  forget() {
+    this.#editor.show(undefined);
   }
 
   close() {

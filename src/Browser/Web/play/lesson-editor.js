@@ -22,12 +22,16 @@ export class LessonEditor {
   #editor;
   /** @type {Task | undefined} */
   #task;
-  #typed = "";
   #isWarm = false;
+  #attempt;
   #move;
 
-  /** @param {Move} move */
-  constructor(move) {
+  /**
+   * @param {Move} move
+   * @param {import("./lesson-attempt.js").KeptAttempt} attempt It keeps what the reader types.
+   */
+  constructor(move, attempt) {
+    this.#attempt = attempt;
     this.#move = move;
     put(this.element, this.#place, this.#status, make("div", { class: "buttons" }, this.#runner, this.#suggestion));
     this.#place.addEventListener("focusin", () => this.#warmUp());
@@ -39,15 +43,15 @@ export class LessonEditor {
     this.#task = task;
     this.element.hidden = !task;
     if (!task || (task.step === before?.step && task.text === before.text)) return;
-    this.#typed = task.text;
+    if (before?.step === task.step && this.#attempt.now.typed !== task.text) this.#attempt.clearText();
     put(this.#status);
     put(this.#suggestion);
     try {
-      this.#editor ??= createEditor(this.#place, { onChange: text => { this.#typed = text; }, onRun: () => this.#run() });
+      this.#editor ??= createEditor(this.#place, { onChange: text => this.#type(text), onRun: () => this.#run() });
       const editor = await this.#editor;
       if (task.text !== this.#task?.text) return;
       editor.forget();
-      editor.show(task.file, task.text, false);
+      editor.show(task.file, this.#attempt.now.typed ?? task.text, false);
       requestAnimationFrame(() => requestAnimationFrame(() => editor.mark(task.marked ? [task.marked] : [])));
     } catch (error) {
       this.#editor = undefined;
@@ -64,6 +68,11 @@ export class LessonEditor {
 
   close() {
     this.#compiler.stop();
+  }
+
+  /** @param {string} text */
+  #type(text) {
+    this.#attempt.type(text, this.#attempt.now.typed ?? this.#task?.text ?? "");
   }
 
   /** The first compilation is several times slower than later ones, so it runs while the reader types. */
@@ -84,8 +93,8 @@ export class LessonEditor {
 
   async #run() {
     const task = this.#task;
-    const text = this.#typed;
     if (!task || this.#runner.disabled) return;
+    const text = this.#attempt.now.typed ?? task.text;
     this.#runner.disabled = true;
     put(this.#status, "Compiling… The first time takes the longest.");
     try {

@@ -4,13 +4,14 @@ import { button, make } from "../base/dom.js";
 import { levelOf, openLevels } from "./levels.js";
 import { addressOf } from "./links.js";
 import { waysOnFrom } from "./onward.js";
-import { stepIn } from "./paths.js";
+import { playedIn, stepIn, unplayedAmong } from "./paths.js";
 import { keepProgress, readProgress } from "./progress.js";
 import { index } from "./site.js";
-import { allTopics, lessonOfPuzzles, puzzleAddress, puzzleLevelsOf, puzzleTitle, testsForRun } from "./topics.js";
+import { allTopics, hashOf, lessonOfPuzzles, puzzleAddress, puzzleLevelsOf, puzzleTitle, testsForRun } from "./topics.js";
 
 /**
  * @typedef {import("../run/lesson-view.js").Lesson} Lesson
+ * @typedef {import("./progress.js").Progress} Progress
  * @typedef {object} Place
  * @property {string} address
  * @property {(lesson: Lesson) => string} linkTo What opens the level of this step for somebody else.
@@ -25,32 +26,59 @@ import { allTopics, lessonOfPuzzles, puzzleAddress, puzzleLevelsOf, puzzleTitle,
 const labelOfLevel = lesson =>
   lesson.levels.length > 1 ? `Level ${levelOf(lesson) + 1}: ${lesson.levels[levelOf(lesson)].title}` : lesson.title;
 
+/** @type {(name: string, lesson: Lesson, progress: Progress) => void} Playing a step again does not move the place back. */
+function advancePlace(name, { phase, number, steps }, progress) {
+  const kept = progress.lessons[name] ?? { answers: [] };
+  const before = playedIn(name, steps, progress);
+  const played = ["seen", "missed", "finished"].includes(phase) && !before.includes(number) ? [...before, number] : before;
+  const unplayed = unplayedAmong(1, steps, played);
+  const isFinished = kept.isFinished || (phase === "finished" && unplayed.length === 0);
+  let step = kept.step ?? stepIn(name, progress);
+  if (phase === "finished") step = unplayed[0] ?? 1;
+  else if (isFinished || !before.includes(number)) step = number;
+  else if (step !== number && played.includes(step)) step = unplayed.find(open => open > step) ?? unplayed[0] ?? step;
+  progress.lessons[name] = { ...kept, step, played, isFinished };
+}
+
+/** @type {(name: string, lesson: Lesson, linkTo: (level: number) => string) => unknown} The heading of the last screen. */
+function endingOf(name, lesson, linkTo) {
+  const [number] = unplayedAmong(1, lesson.steps, playedIn(name, lesson.steps, readProgress()));
+  if (!number) return make("h2", {}, "The lesson is done.");
+  const level = levelOf({ ...lesson, number });
+  return [
+    make("h2", {}, "The last level is done."),
+    make("p", {}, "Still to play: ", make("a", { href: linkTo(level + 1) }, make("b", {}, labelOfLevel({ ...lesson, number })))),
+  ];
+}
+
 /** @type {(name: string) => Place} */
 export const placeInCourse = name => ({
   address: `#lesson/${name}`,
   linkTo: lesson => `#lesson/${name}/${levelOf(lesson) + 1}`,
   lastStep: () => stepIn(name, readProgress()),
-  keep: ({ phase, number }) => keepProgress(progress => {
-    const kept = progress.lessons[name] ?? { answers: [] };
-    progress.lessons[name] = { ...kept, step: phase === "finished" ? 1 : number, isFinished: phase === "finished" || kept.isFinished };
+  keep: lesson => keepProgress(progress => {
+    advancePlace(name, lesson, progress);
     progress.lastLesson = name;
   }),
   labelOf: labelOfLevel,
   openLevels: (lesson, start) => openLevels(name, levelOf(lesson), level => start(lesson.levels[level].first), lesson.intro),
-  endOf: lesson => [make("h2", {}, "The lesson is done."), waysOnFrom(name, lesson.next)],
+  endOf: lesson => [endingOf(name, lesson, level => `#lesson/${name}/${level}`), waysOnFrom(name, lesson.next)],
 });
 
-/** @type {(address: string) => Place} A reader's own lesson is in its address, and its entry of the history keeps the step. */
-export const placeOfOwn = address => ({
-  address,
-  linkTo: lesson => `${address.split("/").slice(0, 2).join("/")}/${levelOf(lesson) + 1}`,
-  lastStep: () => history.state?.step ?? 1,
-  keep: ({ phase, number }) => history.replaceState({ ...history.state, step: phase === "finished" ? 1 : number }, ""),
-  labelOf: labelOfLevel,
-  openLevels: ({ title, intro, levels }, start) => openSheet(title, make("p", {}, intro),
-    make("ol", { class: "levels" }, levels.map(level => make("li", {}, closingButton(level.title, () => start(level.first)))))),
-  endOf: () => make("h2", {}, "The lesson is done."),
-});
+/** @type {(address: string) => Place} A reader's own lesson is in its address. Version 0.6.0 kept the step in the entry of the history. */
+export function placeOfOwn(address) {
+  const name = `own ${hashOf(address)}`;
+  return {
+    address,
+    linkTo: lesson => `${address}/${levelOf(lesson) + 1}`,
+    lastStep: () => readProgress().lessons[name]?.step ?? history.state?.step ?? 1,
+    keep: lesson => keepProgress(progress => advancePlace(name, lesson, progress)),
+    labelOf: labelOfLevel,
+    openLevels: ({ title, intro, levels }, start) => openSheet(title, make("p", {}, intro),
+      make("ol", { class: "levels" }, levels.map(level => make("li", {}, closingButton(level.title, () => start(level.first)))))),
+    endOf: lesson => endingOf(name, lesson, level => `${address}/${level}`),
+  };
+}
 
 /** @type {(puzzle: import("./types.js").Puzzle) => Place} */
 export function placeOfPuzzle({ name, steered }) {

@@ -1,6 +1,7 @@
 // One pass through a lesson. An engine of its own runs the steps and checks their claims.
+import { messageOf } from "../base/words.js";
 import { letterOf } from "../run/lesson-view.js";
-import { Engine } from "./engine.js";
+import { Engine, Lost, Stopped } from "./engine.js";
 import { index } from "./site.js";
 
 /**
@@ -18,8 +19,11 @@ export class LessonRun {
   /** @type {(text: string) => void} */
   onProgress = () => {};
   isStarting = true;
+  /** @type {import("./lesson-attempt.js").Action[]} What has been done at the latest step. */
+  actions = [];
   /** @type {Record<string, unknown>[]} Steps are deterministic, so a new worker catches up from these. */
   #answered;
+  #starts = 0;
   #engine;
   #file;
 
@@ -50,11 +54,27 @@ export class LessonRun {
     return (await this.#engine.ask({ do: "lesson", command: "palettes" })).palettes;
   }
 
-  /** @param {number} step Begins anew there. The numbers of the pictures get a new meaning. */
-  async startAt(step) {
+  /**
+   * Begins anew at a step. The numbers of the pictures get a new meaning.
+   * @param {number} step
+   * @param {import("./lesson-attempt.js").Action[]} actions What to do there.
+   * @returns {Promise<string | undefined>} Why one of them was refused.
+   */
+  async startAt(step, actions) {
+    const start = ++this.#starts;
     await this.ask({ command: "start", source: this.#file.source, step });
     this.#answered.splice(1, this.#answered.length - 2);
     this.earlier.clear();
+    this.actions = [];
+    try {
+      for (const action of actions) {
+        if (start !== this.#starts) throw new Stopped("Another step has begun.");
+        await (action.command === "advance" ? this.advance() : this.ask(action));
+      }
+    } catch (error) {
+      if (error instanceof Lost) throw error;
+      return messageOf(error);
+    }
   }
 
   /** @param {number} [choice] Runs the step, sets the stage of its goal, or shows that goal's solution. */
@@ -66,14 +86,16 @@ export class LessonRun {
     const ended = this.latest;
     await this.ask({ command: "advance" });
     this.earlier.set(ended.number, ended);
+    if (this.latest.number !== ended.number) this.actions = [];
   }
 
-  /** @param {Record<string, unknown>} fields */
+  /** @param {import("./lesson-attempt.js").Action & {source?: LessonSource, step?: number}} fields */
   async ask(fields) {
     const request = { do: "lesson", ...fields };
     const state = await this.#engine.ask(request, { onProgress: text => this.onProgress(text) });
     this.isStarting = false;
     this.#answered.push(request);
+    if (fields.command !== "ponder") this.actions.push(fields);
     this.latest = state;
   }
 }

@@ -7,6 +7,7 @@ import { LessonStage } from "../run/lesson-stage.js";
 import { moreMenu } from "../run/more.js";
 import { spotlight } from "../run/spotlight.js";
 import { Stopped } from "./engine.js";
+import { isBare, KeptAttempt } from "./lesson-attempt.js";
 import { LessonCode } from "./lesson-code.js";
 import { LessonEvidence } from "./lesson-evidence.js";
 import { footOf } from "./lesson-foot.js";
@@ -18,6 +19,7 @@ import { takeAlong } from "./take-along.js";
 
 /** @typedef {import("../run/lesson-view.js").Lesson} Lesson */
 /** @typedef {import("./lesson-foot.js").Activity} Activity */
+/** @typedef {import("./lesson-attempt.js").Attempt} Attempt */
 
 /** A step that runs by itself first leaves this much time to read. */
 const READING_MS_PER_LETTER = 25;
@@ -40,8 +42,6 @@ export class Tour {
   /** A step that only shows something has two screens. Whether the second is shown. */
   #isExplained = false;
   #hasHinted = false;
-  /** Whether the reader has chosen a move towards this goal that no hint had marked. */
-  #isOwnWork = false;
   /** Counts the reader's actions. One that has been overtaken draws nothing more. */
   #actions = 0;
   /** @type {{line: string, isDone: Promise<boolean>} | undefined} The reader's move, until the stage has shown it. */
@@ -53,11 +53,12 @@ export class Tour {
     enter: () => this.#act(() => this.#enter()),
     run: () => this.#act(() => this.#runStep()),
     skipFilm: () => this.#act(() => this.#stage.show(this.#lesson)),
-    openLevels: () => this.place.openLevels(this.#lesson, step => this.#act(() => this.#startAt(step))),
+    openLevels: () => this.place.openLevels(this.#lesson, step => this.#act(() => this.#startAt({ step, actions: [] }))),
     undo: () => this.#undo(),
     hint: () => this.#hint(),
     stop: () => this.#run.stop(),
   };
+  #attempt;
   #code;
   #more;
   #program;
@@ -70,13 +71,14 @@ export class Tour {
    */
   constructor(file, place) {
     this.place = place;
+    this.#attempt = new KeptAttempt(place.address, file.first.title);
     this.#run = new LessonRun(file);
     this.#run.onProgress = text => this.#tell(this.#run.isStarting ? undefined : text.includes(" so far") && text);
     this.#stage = new LessonStage(number => this.#run.shotAt(number));
     this.#stage.backend.move = line => this.#move(line);
     const { view, again, source } = this.#stage;
     this.#stage.goal.element.before(this.#evidence.element);
-    this.#code = new LessonCode(this.#stage.backend, file.source.files, (line, code) => this.#move(line, code));
+    this.#code = new LessonCode(this.#stage.backend, file.source.files, (line, code) => this.#move(line, code), this.#attempt);
     view.extras.append(this.#code.element);
     this.#program = new LessonProgram(this.#stage.backend);
     view.centre.prepend(this.#program.element);
@@ -94,6 +96,11 @@ export class Tour {
     return this.#lesson.phase === "finished";
   }
 
+  /** Whether the reader is at the end, or is playing another step than the one that the front page goes on with. */
+  get isAwayFromPlace() {
+    return this.isFinished || this.#attempt.now.step !== this.place.lastStep();
+  }
+
   get #lesson() {
     return this.#earlier ?? this.#run.latest;
   }
@@ -102,10 +109,21 @@ export class Tour {
     return /** @type {HTMLElement | null} */ (this.#foot.querySelector(".forward"));
   }
 
-  /** @param {number} [level] From 1. Without it, the reader returns to the step of an earlier visit. */
+  /** @param {number} level From 1. */
   begin(level) {
-    const step = this.#run.latest.levels[(level ?? 0) - 1]?.first ?? this.place.lastStep();
-    return this.#act(() => step === 1 && this.#actions === 1 && !this.#run.isOwn ? this.#enter() : this.#startAt(step));
+    return this.#open({ step: this.#run.latest.levels[level - 1]?.first ?? this.place.lastStep(), actions: [] });
+  }
+
+  /** @param {boolean} isAtPlace Whether it goes on at the reader's place, even if this tab had another step open. */
+  resume(isAtPlace) {
+    return this.#open(this.#attempt.toResume(this.place.lastStep(), isAtPlace));
+  }
+
+  /** @param {Attempt} attempt The first step of a lesson of the course is shown before the engine has started. */
+  #open(attempt) {
+    const isUntouched = attempt.step === 1 && this.#actions === 0 && !this.#run.isOwn && isBare(attempt);
+    if (isUntouched) this.#attempt.begin({ step: 1, actions: [] });
+    return this.#act(() => isUntouched ? this.#enter() : this.#startAt(attempt));
   }
 
   close() {
@@ -143,15 +161,19 @@ export class Tour {
     return !trouble;
   }
 
-  /** @param {number} step */
-  async #startAt(step) {
+  /** @param {Attempt} attempt Its actions are taken again, as far as they are still possible. */
+  async #startAt(attempt) {
     this.#draw(this.#lesson, "waiting");
     this.#stage.backend.pause();
-    await this.#run.startAt(step);
+    this.#attempt.begin(attempt);
+    const refusal = await this.#run.startAt(attempt.step, isBare(attempt) ? [] : attempt.actions);
     this.#stage.backend.forget();
     this.#earlier = undefined;
+    this.#code.forget();
+    this.#attempt.now.step = this.#lesson.number;
     this.#keep();
     await this.#enter();
+    if (refusal) throw new Error(`Your moves are shown only as far as they still go. ${refusal}`);
   }
 
   /** Shows a step. One that asks no question runs at once, up to its goal if it has one. */
@@ -160,14 +182,15 @@ export class Tour {
     const { phase, goal, say, shots } = this.#lesson;
     this.#isExplained = false;
     this.#hasHinted = false;
-    this.#isOwnWork = false;
     this.#stage.backend.palettes = [];
     this.#draw(this.#lesson, "waiting");
     if (!goal || phase !== "ready" || shots?.to === 0) await this.#stage.show(this.#lesson);
     if (action !== this.#actions) return;
     if (phase === "ready" && !goal) return this.#runStep(undefined, say.length * READING_MS_PER_LETTER);
+    if (phase === "goal") return this.#offerCommands(this.#lesson);
     if (phase !== "ready") return;
     await this.#run.run();
+    this.#keep();
     await this.#stage.show(this.#lesson);
     await this.#offerCommands(this.#lesson);
   }
@@ -187,6 +210,7 @@ export class Tour {
     const before = { ...this.#lesson, answer: answer ?? null };
     this.#draw(before, "waiting");
     await this.#run.run(answer);
+    this.#keep();
     this.#draw(before, "playing");
     // The solution of a goal begins where the reader's moves were taken back.
     const from = before.goal && before.shots ? before.shots.to + Math.sign(before.goal.moves) : undefined;
@@ -201,7 +225,7 @@ export class Tour {
     }
     const before = this.#lesson;
     if (this.element.dataset.phase !== "goal") return;
-    this.#isOwnWork ||= !this.#status.classList.contains("marked");
+    this.#attempt.now.isOwnWork ||= !this.#status.classList.contains("marked");
     const isDone = this.#act(async () => {
       this.#draw(before, "waiting");
       await this.#run.ask({ command: "move", line, code });
@@ -251,6 +275,7 @@ export class Tour {
     const isUndone = await this.#act(async () => {
       this.#draw(this.#lesson, "waiting");
       await this.#run.ask({ command: "undo" });
+      this.#keep();
       await this.#stage.show(this.#lesson);
     });
     if (isUndone && this.#lesson.isStepped) await this.#ponder();
@@ -267,6 +292,7 @@ export class Tour {
     } else {
       this.#draw(this.#lesson, "waiting");
       await this.#run.advance();
+      if (!this.isFinished) this.#attempt.begin({ step: this.#lesson.number, actions: [] });
       this.#keep();
     }
     await this.#enter();
@@ -281,12 +307,14 @@ export class Tour {
       this.#earlier = this.#run.earlier.get(wanted);
       await this.#enter();
     } else {
-      await this.#startAt(wanted);
+      await this.#startAt({ step: wanted, actions: [] });
     }
   }
 
   #keep() {
-    this.place.keep(this.#run.latest, this.#isOwnWork);
+    const { latest, actions } = this.#run;
+    this.#attempt.act(actions, ["seen", "finished"].includes(latest.phase));
+    this.place.keep(latest, Boolean(this.#attempt.now.isOwnWork));
   }
 
   async #share() {

@@ -1,7 +1,7 @@
 // The levels of a lesson. The puzzles that its topics put forward are its last ones.
 import { closingButton, openSheet } from "../base/dialogs.js";
 import { make } from "../base/dom.js";
-import { stepIn } from "./paths.js";
+import { playedIn, unplayedAmong } from "./paths.js";
 import { readProgress } from "./progress.js";
 import { index } from "./site.js";
 import { allTopics, lessonOfPuzzles, puzzleAddress, puzzleLevelsOf, puzzleTitle } from "./topics.js";
@@ -28,7 +28,9 @@ export function dotsOf(lesson) {
 export function openLevels(name, current, start, intro) {
   const { title = name, steps = 0, levels = [], levelTitles = [] } = index.lessons.find(known => known.name === name) ?? {};
   const progress = readProgress();
-  const reached = progress.lessons[name]?.isFinished ? Infinity : stepIn(name, progress);
+  const played = playedIn(name, steps, progress);
+  /** @param {number} level */
+  const isPlayed = level => unplayedAmong(levels[level], (levels[level + 1] ?? steps + 1) - 1, played).length === 0;
   const topic = allTopics().find(known => lessonOfPuzzles(known) === name);
   /** @param {number} level */
   const currentIf = level => ({ "aria-current": level === current && "step" });
@@ -36,7 +38,7 @@ export function openLevels(name, current, start, intro) {
   const markOf = isDone => isDone && make("span", { class: "good" }, " ✓");
   openSheet(title, intro && make("p", {}, intro), make("ol", { class: "levels" },
     levelTitles.map((text, level) => make("li", {},
-      closingButton(text, () => start(level), currentIf(level)), markOf((levels[level + 1] ?? steps + 1) <= reached))),
+      closingButton(text, () => start(level), currentIf(level)), markOf(isPlayed(level)))),
     puzzleLevelsOf(name).map((puzzle, place) => make("li", {},
       closingButton(puzzleTitle(puzzle), () => location.assign(puzzleAddress(puzzle)), currentIf(levels.length + place)),
       markOf(progress.puzzles.includes(puzzle))))),

@@ -5,13 +5,18 @@ import { headerOf, listenToKeys } from "../run/page.js";
 import { LessonDetour } from "./detour.js";
 import { lessonFileIn, listenForFiles, readRun, runFileIn } from "./files.js";
 import { CATALOGUE, Gallery } from "./gallery.js";
-import { RunHistory } from "./history.js";
+import { markEntry, RunHistory } from "./history.js";
 import { freeName, linkOfDropped } from "./kept-code.js";
+import { bringBack } from "./kept-work.js";
 import { addressOf, readLink } from "./links.js";
 import { RunPlayer } from "./player.js";
 import { AKKA, loadIndex, puzzleOf } from "./site.js";
 import { TopicTabs } from "./tabs.js";
 import { hashOf, testsForRun } from "./topics.js";
+import { workControls } from "./work-button.js";
+
+/** @typedef {import("./kept-work.js").Version} Version */
+/** @typedef {import("./classroom.js").LessonVisit} LessonVisit */
 
 const TITLE = "ActorLab playground";
 
@@ -50,7 +55,7 @@ class Playground {
   #page = make("div", { "class": "document", "data-empty": "Loading…" });
   #lesson = make("div", { class: "classroom stack" });
   #detour = new LessonDetour();
-  #history = new RunHistory(this.#player.backend);
+  #history = new RunHistory(() => this.#player.leftRuns);
   #isEmbedded = new URLSearchParams(location.search).has("embed");
   #leaving = new AbortController();
 
@@ -59,7 +64,10 @@ class Playground {
     this.#show(undefined);
     document.body.classList.toggle("embedded", this.#isEmbedded);
     if (new URLSearchParams(location.search).has("framed")) enterFrame();
-    document.body.append(headerOf("#", this.#tabs, bar), notice, this.#detour, make("main", {}, this.#front, this.#page, this.#lesson, this.#player));
+    const { opener, warning } = workControls(() => this.#openWork().catch(error => notice.tell(error)));
+    document.body.append(headerOf("#", this.#tabs, bar, opener), warning, notice, this.#detour,
+      make("main", {}, this.#front, this.#page, this.#lesson, this.#player));
+    this.#history.watch(backend);
     try {
       await loadIndex();
     } catch (error) {
@@ -91,10 +99,28 @@ class Playground {
     this.#front.show(location.hash === `#${CATALOGUE}`);
   }
 
-  /** @param {import("./types.js").Link} [dropped] What files have brought, which the address does not hold. */
-  async #visit(dropped) {
+  async #openWork() {
+    const { openWork } = await import("./work-sheet.js");
+    const player = [this.#player, this.#akka].find(one => one && !one.hidden);
+    player?.backend.pause();
+    openWork({
+      isHere: ({ kind, name }) => name === (kind === "code" ? player?.work?.name : location.hash),
+      open: (version, address) => {
+        // Code and Settings open beside the run that is here. Another run gets an entry of its own, so that Back returns to this one.
+        if (version.kind === "run" || address !== location.hash) history.pushState(null, "", address);
+        this.#visit({ version });
+      },
+    });
+  }
+
+  /** @param {{dropped?: import("./types.js").Link, version?: Version}} brought From files or from the kept work, not from the address. */
+  async #visit({ dropped, version } = {}) {
     const { hash } = location;
     const [kind, ...parts] = hash.slice(1).toLowerCase().split("/");
+    const arrival = version ? "version" : this.#front.hidden ? undefined : "front";
+    this.#history.leave();
+    markEntry();
+    if (version) bringBack(version);
     const kept = this.#history.enter();
     this.#leaving.abort();
     this.#leaving = new AbortController();
@@ -104,7 +130,7 @@ class Playground {
     this.#akka?.reset();
     this.#detour.show(history.state.lesson);
     try {
-      if (kind === "lesson") return await this.#openLesson(parts, left);
+      if (kind === "lesson") return await this.#openLesson(parts, { left, arrival });
       const loadPage = PAGES.get(kind);
       if (loadPage) {
         this.#show(this.#page);
@@ -114,9 +140,10 @@ class Playground {
       }
       if (hash.length > 1 && hash !== `#${CATALOGUE}`) {
         const link = dropped ?? (kept && hash === "#file" ? {} : await readLink(hash.slice(1)));
-        if (link.lesson) return await this.#openOwnLesson(link.lesson, left);
-        if (await this.#openPuzzle(link, left)) return;
-        if (left.aborted || await this.#openRun({ ...link, ...kept }, Boolean(kept), left)) return;
+        if (link.lesson) return await this.#openOwnLesson(link.lesson, { left, arrival });
+        if (await this.#openPuzzle(link, { left, arrival })) return;
+        const showsCode = version?.kind === "code" || link.showsCode;
+        if (left.aborted || await this.#openRun({ ...link, saved: kept?.saved ?? link.saved, showsCode }, { kept, version, left })) return;
       }
     } catch (error) {
       if (!left.aborted) this.#player.notice.tell(error);
@@ -124,41 +151,41 @@ class Playground {
     if (!left.aborted) this.#show(this.#front);
   }
 
-  /** @type {(address: string[], left: AbortSignal) => Promise<void>} */
-  async #openLesson(address, left) {
+  /** @type {(address: string[], visit: LessonVisit) => Promise<void>} */
+  async #openLesson(address, visit) {
     const [name = ""] = address;
     const { openLesson } = await import("./classroom.js");
-    if (left.aborted) return;
+    if (visit.left.aborted) return;
     this.#show(this.#lesson);
     this.#tabs.lesson = name;
     this.#tabs.show("Learn", [topic => topic.lessons?.includes(name)]);
-    await openLesson(this.#lesson, address, left);
+    await openLesson(this.#lesson, address, visit);
   }
 
-  /** @type {(lesson: {name: string, text: string}, left: AbortSignal) => Promise<void>} */
-  async #openOwnLesson(lesson, left) {
+  /** @type {(lesson: {name: string, text: string}, visit: LessonVisit) => Promise<void>} */
+  async #openOwnLesson(lesson, visit) {
     const { notice } = this.#player;
     notice.tell("Reading the lesson…");
     const { openOwnLesson, readOwnLesson } = await import("./classroom.js");
     const file = await readOwnLesson(lesson);
-    if (left.aborted) return;
+    if (visit.left.aborted) return;
     notice.tell();
     this.#show(this.#lesson);
-    await openOwnLesson(this.#lesson, file, left);
+    await openOwnLesson(this.#lesson, file, visit);
   }
 
   /**
    * A puzzle that has no known solution opens as a run, and so does a link that brings somebody's steps.
-   * @type {(link: import("./types.js").Link, left: AbortSignal) => Promise<boolean>}
+   * @type {(link: import("./types.js").Link, visit: LessonVisit) => Promise<boolean>}
    */
-  async #openPuzzle(link, left) {
+  async #openPuzzle(link, visit) {
     const puzzle = await puzzleOf(link.puzzle);
     if (!puzzle?.solution || link.edits || link.saved?.branches?.some(moves => moves.length > 1)) return false;
     const { openPuzzle } = await import("./classroom.js");
-    if (left.aborted) return true;
+    if (visit.left.aborted) return true;
     this.#show(this.#lesson);
     this.#tabs.show("Learn", testsForRun(puzzle.name));
-    await openPuzzle(this.#lesson, puzzle, left);
+    await openPuzzle(this.#lesson, puzzle, visit);
     return true;
   }
 
@@ -174,25 +201,28 @@ class Playground {
     fill(target ?? element, { tabindex: -1 }).focus({ preventScroll: true });
   }
 
-  /** @type {(link: import("./types.js").Link, resumes: boolean, left: AbortSignal) => Promise<boolean>} */
-  async #openRun(link, resumes, left) {
+  /** @type {(link: import("./types.js").Link, visit: {kept?: import("./history.js").KeptRun, version?: Version, left: AbortSignal}) => Promise<boolean>} */
+  async #openRun(link, { kept, version, left }) {
+    const resumes = Boolean(kept);
     const tests = testsForRun(link.saved?.setup.name ?? "");
     const isShared = link.saved && /^#(\d+|figure)\//i.test(location.hash);
     if (link.folder ? ["actors", "program"].includes(link.folder.kind) : link.saved?.setup.name === AKKA) {
       const { AkkaPlayer } = await import("./akka-player.js");
       if (left.aborted) return false;
-      this.#akka ??= new AkkaPlayer(this.#player.notice);
-      this.#history.watch(this.#akka.backend);
+      if (!this.#akka) {
+        this.#akka = new AkkaPlayer(this.#player.notice);
+        this.#history.watch(this.#akka.backend);
+      }
       this.#show(this.#akka);
       this.#tabs.show("Explore", tests, this.#akka.codeOpener);
       const codeKey = link.edits || (isShared && link.folder) ? hashOf(location.hash) : undefined;
       const isTrusted = resumes || !isShared || !this.#detour.hidden;
-      return this.#akka.open(isShared ? { ...link, question: undefined } : link, { isTrusted, codeKey });
+      return this.#akka.open(isShared ? { ...link, question: undefined } : link, { isTrusted, codeKey, showsSettings: version?.kind === "settings" });
     }
     const showsFigure = isShared || this.#isEmbedded ? !link.hidesFigure : undefined;
     this.#show(this.#player);
     this.#tabs.show("Explore", tests, this.#player.codeOpener);
-    return this.#player.open(link, { codeKey: link.edits && hashOf(location.hash), resumes, showsFigure });
+    return this.#player.open(link, { codeKey: link.edits && hashOf(location.hash), resumes, left: kept?.left, showsFigure });
   }
 
   /** @param {import("./files.js").Brought[]} items If they are refused, what is open stays open. */
@@ -205,21 +235,22 @@ class Playground {
     try {
       const lessonFile = lessonFileIn(items);
       if (lessonFile) {
-        const { lessonIn, readOwnLesson } = await import("./classroom.js");
+        const { keepOwnLesson, lessonIn, readOwnLesson } = await import("./classroom.js");
         const lesson = await lessonIn(lessonFile);
-        await readOwnLesson(lesson);
+        const file = await readOwnLesson(lesson);
         history.pushState(null, "", await addressOf({ lesson }));
+        keepOwnLesson(file, lesson.name);
         return this.#visit();
       }
       if (runFile) {
         const saved = await readRun(runFile);
         history.pushState(null, "", "#file");
-        return this.#visit({ saved });
+        return this.#visit({ dropped: { saved } });
       }
       const { name, files, remarks } = await (await import("./drop.js")).readProgram(items);
       const link = linkOfDropped({ name: freeName(name), files, remarks });
       history.pushState(null, "", `#dropped/${link.drop?.name}`);
-      this.#visit(link);
+      this.#visit({ dropped: link });
     } catch (error) {
       notice.tell(error);
     }

@@ -15,14 +15,15 @@ const line = (lead, href, text) => make("p", {}, lead, make("a", { href }, text)
 export function waysOnFrom(lesson, nextInCourse) {
   const progress = readProgress();
   const path = pathOf(lesson, progress);
-  const name = path ? nextOn(path, progress, lesson) : nextInCourse;
+  const others = path && { ...path, lessons: path.lessons.filter(other => other !== lesson) };
+  const name = others ? nextOn(others, progress, path.lessons[path.lessons.indexOf(lesson) + 1]) : nextInCourse;
   const next = index.lessons.find(known => known.name === name);
   const puzzle = puzzleLevelsOf(lesson).find(known => !progress.puzzles.includes(known));
   const chapter = chapterOf(lesson);
   return [
     puzzle && line("A harder level, on your own: ", puzzleAddress(puzzle), make("b", {}, puzzleTitle(puzzle))),
     next && line(path ? `Next in “${path.title}”: ` : "Next: ", `#lesson/${next.name}`, make("b", {}, next.title)),
-    !next && path && line(`You have finished “${path.title}”. `, path.finale.href, make("b", {}, path.finale.title)),
+    !next && path && progress.lessons[lesson]?.isFinished && line(`You have finished “${path.title}”. `, path.finale.href, make("b", {}, path.finale.title)),
     chapter && line("Read the chapter: ", chapter, labelOf(lesson)),
   ];
 }

@@ -30,6 +30,17 @@ export function stepIn(lesson, progress) {
   return levels.length > 1 ? Math.max(...levels.filter(first => first <= asFar)) : asFar;
 }
 
+/** @type {(lesson: string, steps: number, progress: Progress) => number[]} Up to 0.6.0, all steps before the reader's place counted. */
+export function playedIn(lesson, steps, progress) {
+  const { played, isFinished } = progress.lessons[lesson] ?? {};
+  if (Array.isArray(played) && !isFinished) return played;
+  return Array.from({ length: isFinished ? steps : stepIn(lesson, progress) - 1 }, (_, place) => place + 1);
+}
+
+/** @type {(first: number, last: number, played: number[]) => number[]} */
+export const unplayedAmong = (first, last, played) =>
+  Array.from({ length: last - first + 1 }, (_, place) => first + place).filter(step => !played.includes(step));
+
 /** @type {(lesson: string, progress: Progress) => string | undefined} */
 export function placeIn(lesson, progress) {
   const place = progress.lessons[lesson];

@@ -8,6 +8,7 @@ import { RunView } from "../run/view.js";
 import { branchesOf } from "./branches.js";
 import { RunChecker } from "./checker.js";
 import { RunCode } from "./code.js";
+import { noticeOfLink } from "./code-panel.js";
 import { ConsolePanel } from "./console-panel.js";
 import { Stopped } from "./engine.js";
 import { EngineBackend } from "./engine-backend.js";
@@ -18,8 +19,8 @@ import { RunVariants } from "./variants.js";
 import { Work } from "./work.js";
 
 /**
- * @typedef {{codeKey?: string, resumes?: boolean, showsFigure?: boolean}} Visit
- *   `codeKey` names the link, if it carries code. It `resumes` what this entry of the history showed before.
+ * @typedef {{codeKey?: string, resumes?: boolean, left?: import("./types.js").Saved[], showsFigure?: boolean}} Visit
+ *   `codeKey` names the link, if it carries code. It `resumes` what this entry of the history showed before, with the runs `left` there.
  */
 
 const SECONDS_TO_TAKE_OVER = 120;
@@ -103,7 +104,16 @@ export class RunPlayer extends HTMLElement {
     this.notice.tell();
     this.#checker.stop();
     this.#valency.turnOff();
-    this.#variants.forget();
+    this.#variants.left = [];
+  }
+
+  get leftRuns() {
+    return this.#variants.left;
+  }
+
+  /** The code of the open page. */
+  get work() {
+    return this.#code.work;
   }
 
   /** Gets the engine ready for the lab's own algorithms. It comes between reset and open. */
@@ -112,12 +122,13 @@ export class RunPlayer extends HTMLElement {
   }
 
   /** @type {(link: import("./types.js").Link, visit?: Visit) => Promise<boolean>} Resolves to whether there is something to see. */
-  async open({ saved, folder = folderOf(saved?.setup.name ?? ""), edits, shows, showsCode, valency }, { codeKey, resumes, showsFigure } = {}) {
+  async open({ saved, folder = folderOf(saved?.setup.name ?? ""), edits, shows, showsCode, valency }, { codeKey, resumes, left = [], showsFigure } = {}) {
     const visit = this.#visits;
-    const work = new Work(folder, this.notice, codeKey, edits);
+    const work = new Work(folder, codeKey, edits);
     const needsCompiler = Boolean(edits) || folder.kind === "own" || folder.kind === "exercise";
     const editsCode = needsCompiler || Boolean(showsCode || (resumes && work.isChanged));
     this.#code.setWork(work, saved);
+    this.#variants.left = left;
     this.#view.state.figures.wanted = shows?.[0] ?? "";
     if (showsFigure) this.#view.state.wantIfIllustrated();
     else this.#view.state.want(showsFigure ?? (editsCode ? false : undefined));
@@ -127,7 +138,7 @@ export class RunPlayer extends HTMLElement {
     if (needsCompiler) await codeShown;
     if (visit !== this.#visits) return false;
     if (needsCompiler) {
-      if (edits) this.notice.tell("This link carries code. Read it: it runs only when you press Run.");
+      if (edits) this.notice.tell(noticeOfLink(work));
       else if (!work.isChanged && folder.kind === "own") await this.#code.run();
       return true;
     }
@@ -175,7 +186,6 @@ export class RunPlayer extends HTMLElement {
     const controls = [this.#view.side, this.#view.centre, this.bar];
     this.backend.pause();
     this.notice.tell();
-    this.#variants.remember();
     for (const control of controls) control.inert = true;
     put(this.#checker.answer, "Taking over: the checker follows the run so far…");
     await this.backend.tryTo({ do: "take-over" }, SECONDS_TO_TAKE_OVER);

@@ -72,7 +72,7 @@ export function openSettings(backend) {
     event.preventDefault();
     const changed = setupOf(new FormData(/** @type {HTMLFormElement} */ (event.target)), setup, parameters, allowed);
     const keepsSteps = setup.steered && JSON.stringify(changed.values) === JSON.stringify(setup.values);
-    const next = setup.steered ? { branches: keepsSteps ? saved?.branches : undefined } : scriptFor(changed);
+    const next = setup.steered ? { branches: keepsSteps ? backend.whole?.branches : undefined } : scriptFor(changed);
     if (await start(backend, { setup: changed, ...next })) {
       if (!setup.steered) {
         notice.tell(); // Other settings may well end the script early.

@@ -25,7 +25,7 @@ export function openSpec(backend, readCode) {
 export const openSpecOfRoles = (backend, { toShare: { folder, edits = {} } }) => openSpec(backend, async () => {
   backend.engine.packs.add("whole"); // The lean pack has no writer.
   if (!folder) return {};
-  const work = new Work(folder, backend.notice);
+  const work = new Work(folder);
   await work.load();
   const files = Object.entries({ ...work.originals, ...edits }).filter(([path]) => isSource(path));
   return { kind: folder.kind, files: Object.fromEntries(files), changed: Object.keys(edits) };

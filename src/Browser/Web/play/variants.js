@@ -18,8 +18,8 @@ export async function start(backend, saved) {
 }
 
 export class RunVariants extends HTMLElement {
-  /** @type {Map<string, import("./types.js").Saved>} The runs that were left for another scenario or mode, by name and mode. */
-  #left = new Map();
+  /** @type {Map<string, import("./types.js").Saved>} The last run of each scenario and mode, for when the reader returns to it. */
+  #last = new Map();
   /** It is not a child, because few readers need it. */
   names = make("select", { "aria-label": "Scenario or mutant", "change": () => this.#switchTo() });
   #watch = button("Watch", () => this.#switchTo(false));
@@ -32,6 +32,7 @@ export class RunVariants extends HTMLElement {
     this.#backend = backend;
     this.append(this.#watch, this.#steer);
     backend.frames.add(({ about, play }) => {
+      if (backend.whole) this.#last.set(keyOf(backend.whole.setup), backend.whole);
       if (!about || !play) return;
       const { setup } = play.saved;
       put(this.names, about.variants.map(name => make("option", { selected: name === setup.name }, name)));
@@ -40,14 +41,13 @@ export class RunVariants extends HTMLElement {
     });
   }
 
-  /** Keeps the open run, for when the reader chooses its scenario and mode again. */
-  remember() {
-    const { saved } = this.#backend;
-    if (saved) this.#left.set(keyOf(saved.setup), saved);
+  /** The runs that were left for another scenario or mode. */
+  get left() {
+    return [...this.#last.values()].filter(saved => saved !== this.#backend.whole);
   }
 
-  forget() {
-    this.#left.clear();
+  set left(runs) {
+    this.#last = new Map(runs.map(saved => [keyOf(saved.setup), saved]));
   }
 
   /**
@@ -62,8 +62,7 @@ export class RunVariants extends HTMLElement {
       const puzzle = await puzzleOf(name);
       const kept = name === before.name && !puzzle ? { ...before, file: undefined, origin: undefined } : {};
       const setup = { ...kept, ...(steered ? puzzle?.steered : puzzle?.watched), name, steered };
-      this.remember();
-      await start(this.#backend, this.#left.get(keyOf(setup)) ?? { setup });
+      await start(this.#backend, this.#last.get(keyOf(setup)) ?? { setup });
     } catch (error) {
       this.#backend.notice.tell(error);
     }

@@ -1,5 +1,8 @@
 // The source of what is open, and the reader's changes to it, which the browser keeps.
+import { addressOfCode } from "./kept-code.js";
+import { CODE, codeOf, Draft, editBetween, pageAt, versionsOf } from "./kept-work.js";
 import { index, loadJson } from "./site.js";
+import { parseStored } from "./storage.js";
 
 /** @type {Record<string, string>} What the file of a folder's sources ends in. */
 const ENDINGS = {
@@ -35,28 +38,43 @@ export const withoutRemoved = edits =>
 /** @param {string} path */
 export const isSource = path => path.endsWith(".cs");
 
+/** @type {(content: string | undefined) => Edits | undefined} Undefined if it is missing or damaged. */
+export function editsIn(content) {
+  const edits = parseStored(content);
+  return typeof edits === "object" && Object.values(edits).every(text => text === null || typeof text === "string") ? edits : undefined;
+}
+
+/** @type {(one: Edits, other: Edits) => string | undefined} */
+const firstDifference = (one, other) => Object.keys({ ...one, ...other }).find(path => one[path] !== other[path]);
+
 export class Work {
+  #draft;
+  #linkEdits;
+
   /**
    * @param {import("./types.js").Folder} folder
-   * @param {import("../run/page.js").PageNotice} notice
    * @param {string} [ofLink] For code that came with a link, which must not replace the reader's own: something that names the link.
    * @param {Edits} [linkEdits]
    */
-  constructor(folder, notice, ofLink = "", linkEdits = {}) {
+  constructor(folder, ofLink = "", linkEdits = {}) {
     const { algorithms, models, exercises, actors, programs = [] } = index;
     const program = [...programs, { name: "new" }, { name: DROPPED }];
     const known = { classic: algorithms, model: models, exercise: exercises, actors, program, own: [{ name: "own" }] }[folder.kind];
     if (!known?.some(one => one.name === folder.name)) throw new Error(`The playground has nothing called “${folder.name.slice(0, 60)}”.`);
     this.folder = folder;
-    this.notice = notice;
-    this.key = `actorlab.code.1 ${folder.kind} ${folder.name} ${ofLink}`.trim();
+    this.name = `${folder.kind} ${folder.name} ${ofLink}`.trim();
+    this.key = CODE + this.name;
     /** @type {Record<string, string>} The lab's files, once they are loaded. */
     this.originals = {};
     /** @type {Record<string, string>} Files that are compiled with the others, and have no tab. */
     this.unlisted = {};
     this.isFromLink = ofLink !== "";
-    const edits = this.#stored() ?? linkEdits;
-    /** @type {Edits} The files that differ from those. */
+    /** Whether Reset leads to the code of a link, and not to the lab's. */
+    this.hasSender = Object.keys(linkEdits).length > 0;
+    this.#linkEdits = this.isAkka ? linkEdits : withoutRemoved(linkEdits);
+    this.#draft = new Draft({ ...pageAt(addressOfCode(this.name) ?? location.hash), kind: "code", name: this.name }, codeOf(this.name));
+    const edits = editsIn(this.#draft.content) ?? this.#linkEdits;
+    /** @type {Edits} The files that differ from the originals. */
     this.edits = this.isAkka ? edits : withoutRemoved(edits);
   }
 
@@ -76,10 +94,15 @@ export class Work {
     return withoutRemoved({ ...this.originals, ...this.edits });
   }
 
-  /** The changed files of which another tab has stored another version since. */
-  get replacedElsewhere() {
-    const stored = this.#stored() ?? {};
-    return Object.keys(this.edits).filter(path => stored[path] !== this.edits[path]);
+  /** Whether the reader has changed the code of its link. */
+  get differsFromLink() {
+    return firstDifference(this.edits, this.#linkEdits) !== undefined;
+  }
+
+  /** A file that differs in the newest version, which is then another tab's. */
+  get changedElsewhere() {
+    const newest = editsIn(versionsOf(this.#draft.subject)[0]?.content);
+    return newest && firstDifference(this.edits, newest);
   }
 
   async load() {
@@ -106,34 +129,36 @@ export class Work {
 
   /** @param {Edits} changes Null removes a file. */
   changeAll(changes) {
-    // Another tab may have changed another file meanwhile.
-    this.edits = { ...this.edits, ...this.#stored(), ...changes };
+    const before = this.files;
+    const paths = Object.keys(changes);
+    this.edits = { ...this.edits, ...changes };
     for (const [path, text] of Object.entries(changes)) {
       if (text === (Object.hasOwn(this.originals, path) ? this.originals[path] : null)) delete this.edits[path];
     }
-    this.#store();
+    if (paths.length === 1 && changes[paths[0]] !== null) {
+      const { removed, line } = editBetween(before[paths[0]] ?? "", changes[paths[0]] ?? "");
+      this.#draft.keep(JSON.stringify(this.edits), `${paths[0]}: ${line}`, removed);
+    } else {
+      this.#replace(this.edits, "");
+    }
   }
 
+  /** @param {Edits} files Those of a drop, which stay as a version when the reader edits them. */
+  begin(files) {
+    this.#replace(files, "As it was dropped");
+    this.#draft.leave();
+  }
+
+  /** The code becomes the sender's or the lab's again. */
   reset() {
-    this.edits = {};
-    this.#store();
+    this.#replace(this.#linkEdits, "As the link has it");
+    this.#draft.leave();
   }
 
-  #store() {
-    try {
-      if (this.isChanged) localStorage.setItem(this.key, JSON.stringify(this.edits));
-      else localStorage.removeItem(this.key);
-    } catch {
-      this.notice.tell("This browser does not keep your code: copy it, or make a link under Share, before you leave.");
-    }
-  }
-
-  /** @returns {Edits | undefined} */
-  #stored() {
-    try {
-      return JSON.parse(localStorage.getItem(this.key) ?? "null") ?? undefined;
-    } catch {
-      return undefined;
-    }
+  /** @type {(edits: Edits, summary: string) => void} The text before stays as a version. */
+  #replace(edits, summary) {
+    this.edits = edits;
+    this.#draft.leave();
+    this.#draft.keep(JSON.stringify(edits), summary);
   }
 }
