@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
 
@@ -24,8 +25,14 @@ internal static class AppSwitches
     private static readonly Option<string> Journal =
         Switches.Choice("--journal", "Whose database the application's journal writes to", Labs, Labs, AppRequest.AsConfigured);
 
-    private static readonly Option<bool> RefuseConnections =
-        Switches.Flag("--refuse-connections", "Refuse the application's connections to anything outside the lab");
+    /// <summary>It was released before connections were refused by default.</summary>
+    private static readonly Option<bool> RefuseConnections = new("--refuse-connections") { Hidden = true };
+
+    public static Option<string[]> Allow { get; } = new(Allowance.Switch)
+    {
+        Description = "Let the application reach this HOST or HOST:PORT, or change this file or folder, outside the lab; repeatable",
+        HelpName = "ADDRESS|PATH",
+    };
 
     /// <summary>For commands that have no <c>--settings</c> of their own.</summary>
     public static Option<IReadOnlyDictionary<string, string>> Settings { get; } =
@@ -41,7 +48,7 @@ internal static class AppSwitches
     public static Option<bool> Messages { get; } =
         Switches.Flag("--messages", "Record the application's messages, to follow a request in the live page and with message follow");
 
-    public static IEnumerable<Option> All => [App, Arg, Env, SeedNodes, Journal, RefuseConnections];
+    public static IEnumerable<Option> All => [App, Arg, Env, SeedNodes, Journal, Allow, RefuseConnections];
 
     /// <param name="parsed">The command line.</param>
     /// <param name="settings">What its <c>--settings</c> say.</param>
@@ -73,8 +80,22 @@ internal static class AppSwitches
         {
             KeepsJournal = parsed.GetRequiredValue(Journal) != Labs,
             RecordsMessages = parsed.GetValue(Messages),
-            RefusesConnections = parsed.GetRequiredValue(RefuseConnections),
+            Allowed = AllowedBy(parsed),
         };
+    }
+
+    /// <returns>Null without <see cref="Allow"/>.</returns>
+    /// <exception cref="BadInput">A value is neither an address nor a path.</exception>
+    public static List<string>? AllowedBy(ParseResult parsed) =>
+        parsed.GetValue(Allow) is { Length: > 0 } given ? AllowedEntries.Read(given) : null;
+
+    /// <summary>The same for a simulated method, which can write real files, and reaches no real address.</summary>
+    public static List<string>? PathsAllowedBy(ParseResult parsed)
+    {
+        var allowed = AllowedBy(parsed);
+        return allowed?.Find(entry => !Path.IsPathFullyQualified(entry)) is { } address
+            ? throw new BadInput($"A simulation reaches no real address: leave {Allow.Name} {address} out.")
+            : allowed;
     }
 
     /// <summary>Reads the switches that mean the same on processes and in a simulation.</summary>

@@ -25,13 +25,13 @@ internal sealed class ReplayApp : IOtherReplay
     public string Help =>
         "The run.json of lab simulate --app builds and runs the application that it names: 1 if it fails, 0 if it holds, 3 if undecided.";
 
-    public IEnumerable<Option> Options => [Until, Prompt, Debug, Yes, Schedules];
+    public IEnumerable<Option> Options => [Until, Prompt, Debug, Yes, Schedules, AppSwitches.Allow];
 
     public Task<int>? TryRun(ReplayRequest request, ParseResult parsed)
     {
         if (request.Paths is not [var path] || !StormFile.IsOne(path))
         {
-            return new Option[] { Until, Prompt, Debug, Schedules }.FirstOrDefault(parsed.IsGiven) is { } stray
+            return new Option[] { Until, Prompt, Debug, Schedules, AppSwitches.Allow }.FirstOrDefault(parsed.IsGiven) is { } stray
                 ? throw new BadInput($"{stray.Name} is for a run of lab simulate --app: leave it out.")
                 : null;
         }
@@ -40,7 +40,21 @@ internal sealed class ReplayApp : IOtherReplay
         var io = PbmIo.OfProcess();
         var mode = ModeOf(request, parsed, hasStorm: file.Storm is not null, isTerminal: io.InIsTerminal && io.OutIsTerminal);
         ReplayConsent.OfUser.Require(path, file.App, parsed.GetRequiredValue(Yes), io);
-        return Run(file, $"lab replay {ShellWord.Of(path)}", mode, io);
+        var allowed = AllowedFor(file, mode, parsed);
+        var words = (allowed ?? []).Select(entry => $"{AppSwitches.Allow.Name}={entry}").Prepend(path).Select(ShellWord.Of);
+        return Run(file with { App = file.App with { Allowed = allowed } }, $"lab replay {string.Join(' ', words)}", mode, io);
+    }
+
+    private static List<string>? AllowedFor(StormFile file, Mode mode, ParseResult parsed)
+    {
+        if (mode is Mode.OnCluster)
+        {
+            return AppSwitches.AllowedBy(parsed);
+        }
+
+        return parsed.IsGiven(AppSwitches.Allow) && file.App.Subject is not Subject.Tests { Source: TestSource.Method }
+            ? throw new BadInput($"This simulation reaches nothing real: leave {AppSwitches.Allow.Name} out.")
+            : AppSwitches.PathsAllowedBy(parsed);
     }
 
     private static Mode ModeOf(ReplayRequest request, ParseResult parsed, bool hasStorm, bool isTerminal)
@@ -51,7 +65,7 @@ internal sealed class ReplayApp : IOtherReplay
         if (request.WantsDiagram || request.KeepsCluster)
         {
             throw new BadInput(
-                "An application's replay takes only --until, --prompt, --debug, --schedules, --yes and --on-cluster: "
+                "An application's replay takes only --until, --prompt, --debug, --schedules, --yes, --allow and --on-cluster: "
                 + "its report has the diagram.");
         }
 

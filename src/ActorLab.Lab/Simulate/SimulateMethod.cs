@@ -22,7 +22,7 @@ internal static class SimulateMethod
         command.AddAll(
         [
             App, SubjectSwitches.Test, AppSwitches.Env, SubjectSwitches.LoadAfresh, SubjectSwitches.Preempt, .. SearchSwitches.OfSeeds,
-            SubjectSwitches.StoreOfMethod(), .. SubjectSwitches.WithoutEffect(isHidden: true),
+            AppSwitches.Allow, SubjectSwitches.StoreOfMethod(), .. SubjectSwitches.WithoutEffect(isHidden: true),
         ]);
         command.SetAction(parsed => Run(parsed, RequestOf(parsed)));
         return command;

@@ -123,7 +123,7 @@ internal static class SubjectSwitches
     /// <summary>Reads <see cref="Test"/>, for a method of this project or file.</summary>
     public static AppRequest ReadMethod(ParseResult parsed, string[] apps) =>
         parsed.GetValue(Test) is { Length: > 0 } method && apps is [var app]
-            ? ReadTests(parsed, app, new(TestSource.Method, method))
+            ? ReadTests(parsed, app, new(TestSource.Method, method)) with { Allowed = AppSwitches.PathsAllowedBy(parsed) }
             : throw new BadInput("--test needs the name of a method, and one --app with the project or file that has it.");
 
     /// <summary>Reads the switches that say how any tests are loaded.</summary>

@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using ActorLab.Lab;
 using ActorLab.Specs.Processes;
 using ActorLab.Specs.Seeded;
@@ -20,7 +18,7 @@ public sealed class StoreSpecs : IDisposable
     [InlineData("test", "systems")]
     [InlineData("simulate", "systems")]
     public async Task Every_actor_system_runs_on_the_labs_stores_and_addresses(string command, string way) =>
-        Assert.DoesNotContain("outside the lab", await Lab(0, [command, .. Short, "--arg", way]), StringComparison.Ordinal);
+        Assert.DoesNotContain("--allow", await Lab(0, [command, .. Short, "--arg", way]), StringComparison.Ordinal);
 
     [PostgresFact]
     public async Task So_it_does_on_PostgreSQL_which_is_not_refused()
@@ -39,23 +37,6 @@ public sealed class StoreSpecs : IDisposable
     [Fact]
     public async Task A_store_that_gets_round_the_guard_is_stopped_before_its_constructor() =>
         Assert.Contains("starts FileJournal before the lab can", await Lab(2, ["test", .. Short, "--arg=early"]), StringComparison.Ordinal);
-
-    [Theory]
-    [InlineData(false, "connects to")]
-    [InlineData(true, "connection to")]
-    public async Task An_outside_address_is_named_and_can_be_refused(bool refuses, string words)
-    {
-        using var service = new TcpListener(IPAddress.Loopback, 0);
-        service.Start();
-        var port = ((IPEndPoint)service.LocalEndpoint).Port;
-        string[] switches = refuses ? ["--refuse-connections"] : [];
-
-        var output = await Lab(0, ["test", .. Short, "--arg=connects", $"--arg={port}", .. switches]);
-
-        var report = await File.ReadAllTextAsync(Directory.GetFiles(_here.Folder, "report.html", SearchOption.AllDirectories).Single());
-        Assert.All([output, report], text => Assert.Contains($"{words} localhost:{port}", text, StringComparison.Ordinal));
-        Assert.Equal(!refuses, service.Pending());
-    }
 
     public void Dispose() => _here.Dispose();
 

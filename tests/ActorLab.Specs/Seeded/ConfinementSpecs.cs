@@ -54,19 +54,19 @@ public sealed class ConfinementSpecs : IDisposable
     }
 
     [ConfinedFact]
-    public async Task A_single_method_writes_to_exactly_the_paths_that_it_is_given()
+    public async Task A_variable_makes_no_path_writable()
     {
-        Directory.CreateDirectory(Path.Combine(_users, "folder"));
-        await File.WriteAllTextAsync(Path.Combine(_users, "old.txt"), "old");
-        await _here.Lab(
-            0, "simulate", "--app", Apps.LocalActors, "--test", "Results.Are_written", "--runs=2", "--threads=1",
-            $"--env=FOLDER={_users}/folder", $"--env=NEW_FOLDER={_users}/made", $"--env=NEW_FILE={_users}/new.txt",
-            $"--env=OLD_FILE={_users}/old.txt");
+        await WriteResults([]);
 
-        var files = Directory.GetFiles(_users, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
-            .Select(file => $"{Path.GetRelativePath(_users, file)}={File.ReadAllText(file)}");
-        Assert.Matches(
-            "^folder/inside.txt=new made/inside.txt=new new.txt=xx+ old.txt=new precious.txt=original$", string.Join(' ', files));
+        Assert.Equal("old.txt=old precious.txt=original", ListFiles());
+    }
+
+    [ConfinedFact]
+    public async Task A_single_method_writes_to_exactly_the_paths_that_are_allowed()
+    {
+        await WriteResults(["--allow=users/folder", "--allow=users/made", "--allow=users/new.txt", "--allow=users/old.txt"]);
+
+        Assert.Matches("^folder/inside.txt=new made/inside.txt=new new.txt=xx+ old.txt=new precious.txt=original$", ListFiles());
     }
 
     [ConfinedFact]
@@ -96,6 +96,21 @@ public sealed class ConfinementSpecs : IDisposable
 
     private static (string Text, UnixFileMode Mode, DateTime Written) StateOf(string path) =>
         (File.ReadAllText(path), new FileInfo(path).UnixFileMode, File.GetLastWriteTimeUtc(path));
+
+    private async Task WriteResults(string[] switches)
+    {
+        Directory.CreateDirectory(Path.Combine(_users, "folder"));
+        await File.WriteAllTextAsync(Path.Combine(_users, "old.txt"), "old");
+        await _here.Lab(0,
+        [
+            "simulate", "--app", Apps.LocalActors, "--test", "Results.Are_written", "--runs=2", "--threads=1",
+            $"--env=FOLDER={_users}/folder", $"--env=NEW_FOLDER={_users}/made", $"--env=NEW_FILE={_users}/new.txt",
+            $"--env=OLD_FILE={_users}/old.txt", .. switches,
+        ]);
+    }
+
+    private string ListFiles() => string.Join(' ', Directory.GetFiles(_users, "*", SearchOption.AllDirectories)
+        .Order(StringComparer.Ordinal).Select(file => $"{Path.GetRelativePath(_users, file)}={File.ReadAllText(file)}"));
 
     private sealed class ConfinedFactAttribute : FactAttribute
     {

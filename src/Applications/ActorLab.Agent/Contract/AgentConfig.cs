@@ -60,8 +60,11 @@ internal sealed record AgentConfig
     /// <summary>Whether a real process records its messages.</summary>
     public bool RecordsMessages { get; init; }
 
-    /// <summary>Whether connections to anything outside the lab fail.</summary>
-    public bool RefusesConnections { get; init; }
+    /// <summary>The entries of a real process' <see cref="Allowance"/>, with the lab's own addresses.</summary>
+    public string[] Allowed { get; init; } = [];
+
+    /// <summary>Whether Linux lets the lab decide each connection of this process. If not, the agent refuses those of .NET.</summary>
+    public bool IsConfined { get; init; }
 
     /// <summary>The nodes that run the same program as this one, in order, and with it.</summary>
     public string[] SameProgram { get; init; } = [];
@@ -81,6 +84,9 @@ internal sealed record AgentConfig
 
     /// <summary>The nodes that run at first.</summary>
     public string[] FirstNodes() => [.. Ports.Keys.Take(Size ?? Ports.Count)];
+
+    /// <summary>The file of its <see cref="ReachNotes"/>.</summary>
+    public string NotesFile() => Path.Combine(Folder, Node, "agent.notes");
 
     public string SubnetOf(string node) => Subnets.GetValueOrDefault(node, "127.0.0.");
 

@@ -59,7 +59,7 @@ internal enum AgentEventKind
     /// <summary>A peer has said that the hand-over of a singleton is done. The subject is the peer.</summary>
     HandedOver,
 
-    /// <summary>The program has tried to reach a server outside the lab. The subject is its host, mostly with a port.</summary>
+    /// <summary>The program has looked for a host that does not exist. The subject is its name.</summary>
     ReachedOut,
 
     /// <summary>A background service has stopped its host. The text is a clause that begins with "threw".</summary>
@@ -67,6 +67,17 @@ internal enum AgentEventKind
 
     /// <summary>Some of the program's own requests have ended: see <see cref="AskReport"/>.</summary>
     Asked,
+
+    /// <summary>The program was kept from something outside the lab. The subject is what, and the text is a <see cref="Reach"/>.</summary>
+    Denied,
+}
+
+/// <summary>The ways in which a program reaches outside the lab.</summary>
+internal enum Reach
+{
+    Connection,
+    FileChange,
+    Signal,
 }
 
 /// <summary>

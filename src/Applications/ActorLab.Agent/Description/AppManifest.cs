@@ -12,6 +12,9 @@ internal sealed record AppManifest(string Type, ProgramManifest[] Programs, Work
     /// <summary>The hosts of its services.</summary>
     public string[] Services { get; init; } = [];
 
+    /// <summary>What it has given to <see cref="ClusterApp.Allow"/>.</summary>
+    public string[] Allowed { get; init; } = [];
+
     public bool NeedsPostgres { get; init; }
 
     public RedisUse Redis { get; init; }

@@ -150,6 +150,7 @@ public abstract partial class ClusterApp
         new(GetType().FullName!, [.. _groups.Select(group => group.Program)], [.. _workloads.Values.Select(one => one.Manifest)])
         {
             Services = [.. Services.Select(service => service.Host)],
+            Allowed = [.. _allowed],
             NeedsPostgres = _needsPostgres,
             Redis = _redis,
             HasSetUp = _setUps.Count > 0,

@@ -8,8 +8,9 @@ using System.Net.Sockets;
 namespace ActorLab.Agent;
 
 /// <summary>
-/// Names each address outside the lab that this process connects to, and can refuse it. Before .NET connects a socket, it writes an event
-/// with the address, and then asks the listeners of activities, on the same thread. Only such a listener's exception reaches the caller.
+/// Notes the names that this process looks up. Where Linux does not confine the process, it also refuses .NET's connections that leave the
+/// lab. Before .NET connects a socket, it writes an event with the address, and then asks the listeners of activities, on the same thread.
+/// Only such a listener's exception reaches the caller.
 /// </summary>
 internal sealed class OutsideConnections : EventListener
 {
@@ -22,41 +23,36 @@ internal sealed class OutsideConnections : EventListener
     [ThreadStatic]
     private static bool _isTrial;
 
-    private readonly ConcurrentDictionary<string, string> _hostOf = [];
-    private readonly ConcurrentDictionary<string, bool> _told = [];
-    private readonly Func<EndPoint, string?, bool> _isOfLab;
-    private readonly bool _refuses;
+    private static readonly ConcurrentDictionary<string, bool> Told = [];
 
-    private OutsideConnections(Func<EndPoint, string?, bool> isOfLab, bool refuses) => (_isOfLab, _refuses) = (isOfLab, refuses);
+    private readonly ProcessAgent _node;
 
-    /// <param name="isOfLab">Gets an address, and the name under which it was looked up.</param>
-    /// <param name="refuses">Whether a connection to any other fails, as if nothing listened there.</param>
-    public static void Watch(Func<EndPoint, string?, bool> isOfLab, bool refuses)
+    private OutsideConnections(ProcessAgent node) => _node = node;
+
+    public static void Watch(ProcessAgent node)
     {
-        var watch = new OutsideConnections(isOfLab, refuses);
+        ActivitySource.AddActivityListener(new ActivityListener
+        {
+            ShouldListenTo = source => source.Name == "Experimental.System.Net.NameResolution",
+            Sample = (ref _) => ActivitySamplingResult.AllData,
+            ActivityStopped = lookup => LookedUp(lookup, node.Notes),
+        });
+        if (node.Config.IsConfined)
+        {
+            return;
+        }
+
+        var watch = new OutsideConnections(node);
         ActivitySource.AddActivityListener(new ActivityListener
         {
             ShouldListenTo = source => source.Name == $"Experimental.{Sockets}",
             Sample = (ref _) => watch.Connecting(),
         });
-        ActivitySource.AddActivityListener(new ActivityListener
+        if (!SeesConnections())
         {
-            ShouldListenTo = source => source.Name == "Experimental.System.Net.NameResolution",
-            Sample = (ref _) => ActivitySamplingResult.AllData,
-            ActivityStopped = watch.LookedUp,
-        });
-        if (SeesConnections())
-        {
-            return;
+            AgentEvent.Refuse($".NET {Environment.Version} lacks the event ConnectStart or the activities of Experimental.{Sockets}, "
+                + "so the lab cannot refuse its connections: use a newer ActorLab.");
         }
-
-        var lack = $".NET {Environment.Version} lacks the event ConnectStart or the activities of Experimental.{Sockets}";
-        if (refuses)
-        {
-            AgentEvent.Refuse($"{lack}, so the lab cannot refuse its connections: use a newer ActorLab.");
-        }
-
-        watch.Tell(null, $"{lack}, so the lab cannot warn of connections to the outside.");
     }
 
     /// <param name="text">Such as <c>InterNetwork:16:{0,80,127,0,0,1,0,0,0,0,0,0,0,0}</c>. The first two bytes are left out.</param>
@@ -116,61 +112,49 @@ internal sealed class OutsideConnections : EventListener
         }
     }
 
-    private ActivitySamplingResult Connecting()
-    {
-        var target = _connecting is null ? null : Parse(_connecting);
-        var host = target is IPEndPoint ip ? _hostOf.GetValueOrDefault($"{ip.Address}") : null;
-        _connecting = null;
-        if (_isTrial && target is not null)
-        {
-            throw new SocketException((int)SocketError.ConnectionRefused);
-        }
-
-        if (target is null || _isOfLab(target, host))
-        {
-            return ActivitySamplingResult.None;
-        }
-
-        var shown = host is null ? $"{target}" : $"{host}:{((IPEndPoint)target).Port}";
-        if (!_refuses)
-        {
-            Tell(shown, $"The application connects to {shown}, which is outside the lab. --refuse-connections would prevent that.");
-            return ActivitySamplingResult.None;
-        }
-
-        Tell(shown, $"The lab refused the application's connection to {shown}.");
-        throw new SocketException((int)SocketError.ConnectionRefused, $"The lab refuses the connection to {shown}");
-    }
-
-    private void LookedUp(Activity lookup)
+    private static void LookedUp(Activity lookup, ReachNotes notes)
     {
         if (lookup.GetTagItem("dns.question.name") is not string host || IPAddress.TryParse(host, out _))
         {
             return;
         }
 
-        if (lookup.GetTagItem("dns.answers") is not string[] addresses)
+        if (lookup.GetTagItem("dns.answers") is string[] addresses)
         {
-            Tell(host, $"The application looks for the host {host}, which is outside the lab and was not found.");
-            return;
+            Array.ForEach(addresses, address => notes.AddName(address, host));
         }
-
-        foreach (var address in addresses.Where(_ => _hostOf.Count < MaxKnown))
+        else if (IsNew(host))
         {
-            _hostOf[address] = host;
+            AgentEvent.Tell(
+                AgentEventKind.Warning, AgentEvent.Outside,
+                $"The application looks for the host {host}, which is outside the lab and was not found.");
+            AgentEvent.Tell(AgentEventKind.ReachedOut, host);
         }
     }
 
-    private void Tell(string? address, string sentence)
+    private static bool IsNew(string address) => Told.Count < MaxKnown && Told.TryAdd(address, true);
+
+    private ActivitySamplingResult Connecting()
     {
-        if (_told.Count < MaxKnown && _told.TryAdd(sentence, true))
+        var target = _connecting is null ? null : Parse(_connecting);
+        _connecting = null;
+        if (_isTrial && target is not null)
         {
-            AgentEvent.Tell(AgentEventKind.Warning, AgentEvent.Outside, sentence);
-            if (address is not null)
-            {
-                AgentEvent.Tell(AgentEventKind.ReachedOut, address);
-            }
+            throw new SocketException((int)SocketError.ConnectionRefused);
         }
+
+        if (target is null || _node.MayReach(target))
+        {
+            return ActivitySamplingResult.None;
+        }
+
+        var shown = target is IPEndPoint ip ? _node.Notes.Shown(ip) : $"{target}";
+        if (IsNew(shown))
+        {
+            AgentEvent.Tell(AgentEventKind.Denied, shown, nameof(Reach.Connection));
+        }
+
+        throw new SocketException((int)SocketError.ConnectionRefused, $"The lab refuses the connection to {shown}");
     }
 
     private sealed class OtherAddress(string text) : EndPoint

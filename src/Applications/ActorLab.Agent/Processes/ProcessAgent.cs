@@ -3,29 +3,28 @@ using System.Net;
 namespace ActorLab.Agent;
 
 /// <summary>The agent of a real process: it listens on loopback, and strikes the links itself.</summary>
-internal sealed class ProcessAgent(AgentConfig config) : NodeAgent(config, StoresOf(config))
+internal sealed class ProcessAgent : NodeAgent
 {
-    /// <summary>Whether it is a node's remoting, this node's web server or the lab's PostgreSQL.</summary>
-    /// <param name="target">An address.</param>
-    /// <param name="host">The name under which it was looked up, if it was.</param>
-    public bool IsOfLab(EndPoint target, string? host)
+    public ProcessAgent(AgentConfig config)
+        : base(config, StoresOf(config))
     {
-        var ip = target as IPEndPoint;
-        var isLocal = ip is not null && IPAddress.IsLoopback(ip.Address);
-        if (isLocal && (Config.Ports.ContainsValue(ip!.Port) || ip.Port == Config.HttpPort || Web.Has(ip.Port)))
+        Notes = new(config.NotesFile());
+        Stores.KeptConnection = connection => ConnectionStrings.PlacesOf(connection).ForEach(Notes.AddStore);
+    }
+
+    public ReachNotes Notes { get; }
+
+    /// <summary>Whether it is a node's remoting, a listener of this node's web server, or an address that is allowed.</summary>
+    public bool MayReach(EndPoint target)
+    {
+        var allowance = new Allowance([.. Config.Allowed, .. Notes.Stores]);
+        if (target is not IPEndPoint ip)
         {
-            return true;
+            return allowance.HasSocket($"{target}") || $"{target}".StartsWith(Path.GetTempPath(), StringComparison.Ordinal);
         }
 
-        if (Stores.Postgres is not var (postgres, _))
-        {
-            return false;
-        }
-
-        var port = ConnectionStrings.Value(postgres, "port") ?? "5432";
-        string[] spellings = [$"{target}", $"{ip?.Address}:{ip?.Port}", $"{host}:{ip?.Port}"];
-        return $"{ConnectionStrings.ServerOf(postgres)}".Split(',', StringSplitOptions.TrimEntries)
-            .Any(server => spellings.Intersect([server, $"{server}:{port}", Path.Combine(server, $".s.PGSQL.{port}")]).Any());
+        return (IPAddress.IsLoopback(ip.Address) && (Config.Ports.ContainsValue(ip.Port) || Web.Has(ip.Port)))
+            || allowance.Has(ip, Notes.NamesOf(ip.Address));
     }
 
     private static LabStores StoresOf(AgentConfig config) =>

@@ -26,7 +26,7 @@ internal static class ProcessEntry
         var node = new ProcessAgent(config);
         NodeAgent.Find = () => node;
         LabStores.Find = () => node.Stores;
-        OutsideConnections.Watch(node.IsOfLab, config.RefusesConnections);
+        OutsideConnections.Watch(node);
         AkkaInjection.Install();
         if (config.RecordsMessages)
         {

@@ -20,7 +20,6 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
     private const int MaxOutputLetters = 1 << 20;
 
     private static readonly TimeSpan BuildLimit = TimeSpan.FromMinutes(15);
-    private static readonly TimeSpan DescribeLimit = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan SignOfLife = TimeSpan.FromSeconds(10);
 
     public static string AgentLibrary => typeof(ClusterApp).Assembly.Location;
@@ -119,30 +118,6 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
         return RequireProgram(originals.FirstOrDefault(path => Path.GetFileName(path) == Path.GetFileName(copy)) ?? copy);
     }
 
-    /// <summary>Asks a description, in a process of its own, what it describes.</summary>
-    /// <exception cref="BadInput">There is no such description, or its constructor throws.</exception>
-    public static async Task<AppManifest> Describe(string library, string? type, string shown, CancellationToken stopped)
-    {
-        var (exit, lines) = await RunDescription(library, type, postgres: "", DescribeLimit, stopped).ConfigureAwait(false);
-        var answer = AnswerIn(lines);
-        return exit == 0 && answer is not null
-            ? AgentJson.Read<AppManifest>(answer)
-            : throw new BadInput($"{shown} cannot be read as a description. {SafeText.Shorten(answer ?? FirstError(lines), 500)}");
-    }
-
-    /// <summary>Has a description fill the lab's PostgreSQL, in a process of its own.</summary>
-    /// <exception cref="BadInput">Its step throws.</exception>
-    public static async Task SetUpDatabase(string description, string postgres, CancellationToken stopped)
-    {
-        var at = description.LastIndexOf('#');
-        var (exit, lines) = await RunDescription(description[..at], description[(at + 1)..], postgres, BuildLimit, stopped)
-            .ConfigureAwait(false);
-        if (exit != 0)
-        {
-            throw new BadInput(SafeText.Shorten(AnswerIn(lines) ?? FirstError(lines), 500));
-        }
-    }
-
     /// <summary>Runs a built program, and returns what it printed. If it is stopped, it is killed with all that it started.</summary>
     /// <remarks>Its temporary files go into the given folder, so that the caller can remove what a killed program leaves.</remarks>
     public static Task<(int Exit, string[] Lines)> RunToEnd(string library, string[] arguments, string temp, CancellationToken stopped)
@@ -173,25 +148,6 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
         start.Environment.TryGetValue("DOTNET_STARTUP_HOOKS", out var others);
         start.Environment["DOTNET_STARTUP_HOOKS"] = $"{AgentLibrary}{Path.PathSeparator}{others}".TrimEnd(Path.PathSeparator);
         return start;
-    }
-
-    private static string? AnswerIn(string[] lines) =>
-        lines.FirstOrDefault(line => line.StartsWith(AgentEvent.Mark, StringComparison.Ordinal))?[AgentEvent.Mark.Length..];
-
-    private static async Task<(int Exit, string[] Lines)> RunDescription(
-        string library, string? type, string postgres, TimeSpan limit, CancellationToken stopped)
-    {
-        var folder = Directory.CreateTempSubdirectory("actorlab-build-");
-        try
-        {
-            var start = WithAgent(library, folder.FullName, [], [new(AppManifest.Variable, type ?? "*")]);
-            start.Environment[PostgresAddress.Variable] = postgres;
-            return await Run(start, limit, _ => { }, stopped, Path.GetFileName(library)).ConfigureAwait(false);
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
     }
 
     /// <summary>Whether it has a description, and is a test project or was built from a single file. Its Main does nothing then.</summary>

@@ -38,8 +38,9 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool RecordsMessages { get; init; }
 
-    /// <summary>Whether connections to anything outside the lab fail. In a simulation none is ever made.</summary>
-    public bool RefusesConnections { get; init; }
+    /// <summary>What <c>--allow</c> says: the entries of an <see cref="Agent.Allowance"/>. Null for none, as in every kept run.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Allowed { get; init; }
 
     /// <summary>Whether a simulation loads the program anew for every start, instead of rewriting its static fields.</summary>
     public bool LoadsAfresh { get; init; }
@@ -88,6 +89,11 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     private bool IsTestProject { get; init; }
 
+    /// <summary>A <c>run.json</c> up to version 0.6.0 has this. Connections are always refused now.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    private bool RefusesConnections { get; init; }
+
     public IEnumerable<string> Around(IEnumerable<string> others) => [.. Words(), .. others];
 
     /// <summary>The same, with each of its paths changed.</summary>
@@ -112,7 +118,7 @@ internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
         .. FailsOnAkkaGaps ? new[] { FailOnAkkaGaps } : [],
         .. KeepsJournal ? new[] { "--journal", AsConfigured } : [],
         .. RecordsMessages ? new[] { "--messages" } : [],
-        .. RefusesConnections ? new[] { "--refuse-connections" } : [],
+        .. (Allowed ?? []).Select(entry => $"{Agent.Allowance.Switch}={entry}"),
         .. UsesPostgres ? new[] { "--store", "postgres" } : [],
         .. SqlFile is null ? [] : new[] { "--sql", SqlFile },
         .. UsesRedis ? new[] { Redis } : [],

@@ -26,6 +26,9 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     /// <summary>The hosts of the description's services.</summary>
     public IReadOnlyList<string> Services { get; init; } = [];
 
+    /// <summary>What its command line and its description allow real processes: the entries of an <see cref="Allowance"/>.</summary>
+    public IReadOnlyList<string> Allowed { get; init; } = [];
+
     public RedisUse RedisUse { get; init; }
 
     /// <summary>The program of its private Redis, once a simulation has made that; otherwise null.</summary>
@@ -84,7 +87,8 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
                     $"{path} is a description, which says itself what the nodes run: give it as the only --app, with no count.");
             }
 
-            described = (built.Library, await AppBuild.Describe(built.Library, type, path, stopped).ConfigureAwait(false));
+            var describing = AppBuild.Describe(built.Library, type, path, request.Allowed ?? [], stopped);
+            described = (built.Library, await describing.ConfigureAwait(false));
             programs.AddRange(
                 described.Value.Manifest.Programs.Select(one => one with { Path = AppBuild.OriginalOf(one.Path, built.Library) }));
         }
@@ -111,6 +115,7 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
             Description = described is var (library, manifest) ? $"{library}#{manifest.Type}" : null,
             Workloads = described?.Manifest.Workloads ?? [],
             Services = described?.Manifest.Services ?? [],
+            Allowed = [.. request.Allowed ?? [], .. AllowedEntries.Read(described?.Manifest.Allowed ?? [])],
             RedisUse = described?.Manifest.Redis is { } use and not RedisUse.None ? use
                 : request.UsesRedis ? RedisUse.Replicated
                 : RedisUse.None,
@@ -145,6 +150,11 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
         if (application.RedisUse != RedisUse.None)
         {
             throw new BadInput($"{application.Name} needs the lab's own Redis, which only a simulation has: use lab simulate.");
+        }
+
+        if (!application.IsBuiltIn)
+        {
+            AppConfinement.Require(application.Allowed);
         }
 
         return application.Services is [var host, ..]

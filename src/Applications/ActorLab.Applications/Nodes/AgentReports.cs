@@ -20,7 +20,7 @@ internal enum Moment
 /// <param name="nameOf">The node with a remoting port.</param>
 internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
 {
-    private const int MaxKept = 200, MaxLives = 20_000;
+    private const int MaxKept = 200, MaxDenied = 20, MaxLives = 20_000;
 
     private readonly Lock _gate = new();
     private readonly OrderedDictionary<string, SortedDictionary<string, string>> _overrides = [];
@@ -56,6 +56,9 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
 
     /// <inheritdoc cref="AgentEventKind.ReachedOut"/>
     public Set<string> ReachedOut { get; private set; } = [];
+
+    /// <summary>The first events of the kind <see cref="AgentEventKind.Denied"/>, one for each subject.</summary>
+    public IReadOnlyList<AgentEvent> Denied { get; private set; } = [];
 
     /// <summary>The first error that is not remoting's, whose attempts fail until a peer listens; null if there has been none.</summary>
     public (long At, string Sentence)? FirstError { get; private set; }
@@ -119,6 +122,10 @@ internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
                     break;
                 case AgentEventKind.ReachedOut when ReachedOut.Count < MaxKept:
                     ReachedOut = ReachedOut.Add(told.Subject);
+                    break;
+                case AgentEventKind.Denied when Denied.Count < MaxDenied && Denied.All(one => one.Subject != told.Subject):
+                    Denied = [.. Denied, told];
+                    Hear(node, new(told.At, AgentEventKind.Warning, AgentEvent.Outside, AllowedEntries.Explain(told)));
                     break;
                 case AgentEventKind.Refusal:
                     Refusal ??= $"The lab had to end {node}. {told.Text}";

@@ -15,6 +15,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
     private readonly ConcurrentDictionary<string, string> _replaced = [];
     private DataFolder _folder = null!;
     private Supervisor _supervisor = null!;
+    private AppConfinement? _confinement;
     private string? _postgres;
 
     /// <summary>Told at once of each address outside the lab, as a sentence.</summary>
@@ -47,6 +48,7 @@ internal sealed class AppNodes(Application application) : INodePrograms
         MayHaveOldData = Application.Request.KeepsJournal || folder.Run.Nodes.Count > 0;
         Output = new ProcessOutput(folder, supervisor, Application.Nodes.Count);
         Reports.WentOutside += sentence => WentOutside?.Invoke(sentence);
+        _confinement = new(refusal => Reports.Hear("", refusal));
         supervisor.StopLimit = Application.StopLimit;
         supervisor.Ended += (node, _) => Reports.Judges.Ended(node, TraceRing.Now);
     }
@@ -75,7 +77,8 @@ internal sealed class AppNodes(Application application) : INodePrograms
     {
         var (node, program, data) = (config.Name, ProgramOf(config.Name), DataPath);
         var file = Path.Combine(Directory.CreateDirectory(Path.Combine(data, node)).FullName, "agent.json");
-        File.WriteAllText(file, AgentJson.Write(new AgentConfig
+        var postgres = Database?.AddressFor(node);
+        var agent = new AgentConfig
         {
             Node = node,
             Incarnation = _supervisor[node].Starts + 1,
@@ -94,15 +97,21 @@ internal sealed class AppNodes(Application application) : INodePrograms
             Schema = _postgres is null ? null : PostgresStore.SchemaOf(config.LabId, ""),
             KeepsJournal = Application.Request.KeepsJournal,
             RecordsMessages = Application.Request.RecordsMessages,
-            RefusesConnections = Application.Request.RefusesConnections,
+            Allowed =
+            [
+                .. Application.Allowed, .. config.Peers.Select(peer => $"localhost:{peer.ClientPort}"),
+                .. new[] { _postgres, postgres }.OfType<string>().SelectMany(ConnectionStrings.PlacesOf),
+            ],
+            IsConfined = ConfinedStart.IsPossible,
             SameProgram = Application.NodesLike(node),
             TokenFile = config.TokenFile,
             ParentPid = config.ParentPid,
             Drivers = Drivers(),
             Description = Application.Description,
             Faults = AgentPlan.For(node, _supervisor.Names, plan),
-        }));
-        var postgres = Database?.AddressFor(node);
+        };
+        File.WriteAllText(file, AgentJson.Write(agent));
+        File.Delete(agent.NotesFile());
         var variables = Application.VariablesOf(node, program).Select(one => KeyValuePair.Create(one.Key, Addressed(one.Value)));
         var start = AppBuild.WithAgent(
             program.Path, Path.Combine(data, node), [.. program.Arguments.Select(Addressed), .. Application.Request.Arguments],
@@ -111,6 +120,12 @@ internal sealed class AppNodes(Application application) : INodePrograms
         start.Environment[AgentConfig.Variable] = file;
         start.Environment[AgentConfig.PostgresVariable] = _postgres;
         start.Environment[PostgresAddress.Variable] = postgres;
+        _confinement!.Apply(start, data, agent.Allowed, agent);
+        if (!agent.IsConfined && !Application.IsBuiltIn)
+        {
+            Reports.Hear(node, new(TraceRing.Now, AgentEventKind.Warning, AgentEvent.Outside, $"On this system, {AppConfinement.Limits}."));
+        }
+
         Database?.Bridge.Faults.NoteStarting(node);
         Output.Starts(node);
         return start;
@@ -126,6 +141,13 @@ internal sealed class AppNodes(Application application) : INodePrograms
 
     public string? Hear(string node, string line) => Output.Hear(node, line);
 
+    /// <summary><see cref="AgentReports.Denied"/>, with those that were still in doubt.</summary>
+    public IReadOnlyList<AgentEvent> Refusals()
+    {
+        _confinement?.Settle();
+        return Output?.Reports.Denied ?? [];
+    }
+
     public string WhyNotStarted(NodeInfo node)
     {
         var name = $"{Path.GetFileNameWithoutExtension(ProgramOf(node.Name).Path)} does not start as {node.Name}";
@@ -139,10 +161,16 @@ internal sealed class AppNodes(Application application) : INodePrograms
 
         var how = trouble is not null ? $"{char.ToLowerInvariant(trouble[0])}{trouble[1..].TrimEnd('.')}"
             : $"it exited with code {node.ExitCode}{(last.Length > 0 ? $" after printing \"{last[2..]}\"" : "")}";
-        return $"{name}: {how}{advice.Line}.{advice.Remedy ?? StartAdvice.General}";
+        return RefusalDoubts.FirstOf(Refusals()) is { } refusal
+            ? RefusalDoubts.WithCause($"{name}: {how}{advice.Line}.{advice.Remedy}", refusal)
+            : $"{name}: {how}{advice.Line}.{advice.Remedy ?? StartAdvice.General}";
     }
 
-    public void Dispose() => Output?.Dispose();
+    public void Dispose()
+    {
+        _confinement?.Dispose();
+        Output?.Dispose();
+    }
 
     private Dictionary<string, string> Settings()
     {

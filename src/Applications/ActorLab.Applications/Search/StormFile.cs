@@ -111,7 +111,10 @@ internal sealed record StormFile(
             }
 
             var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
-            return file with { App = file.App.WithPaths(one => TestWords.Shown(Path.GetFullPath(one, folder))) };
+
+            // A file can come from anybody, so it grants itself nothing real.
+            var app = file.App with { Allowed = null, KeepsJournal = false };
+            return file with { App = app.WithPaths(one => TestWords.Shown(Path.GetFullPath(one, folder))) };
         }
         catch (Exception e) when (e is JsonException or FormatException or IOException or NotSupportedException)
         {
@@ -122,7 +125,7 @@ internal sealed record StormFile(
     private string SaveIn(string folder)
     {
         var path = Path.Combine(folder, Name);
-        var shown = GivenSecrets.Without(App);
+        var shown = GivenSecrets.Without(App) with { Allowed = null };
         var withheld = WithheldSecrets.OfUser.Keep(App);
         var file = this with { App = shown.WithPaths(one => Path.GetRelativePath(folder, one)), Withheld = withheld };
         WholeFile.Write(path, "The run", JsonSerializer.Serialize(file, Options));

@@ -3,7 +3,7 @@ using ActorLab.Seeded;
 namespace ActorLab.Applications;
 
 /// <summary>
-/// The real paths that <c>--env</c> lets a method under <c>--test</c> write to. A folder is written in place. Making or replacing a file
+/// The real paths that <c>--allow</c> lets a method under <c>--test</c> write to. A folder is written in place. Making or replacing a file
 /// would take the rights of its whole folder, so the workers share a stand-in, which the lab puts in its place at the end.
 /// </summary>
 internal sealed class NamedPaths
@@ -40,8 +40,7 @@ internal sealed class NamedPaths
             return [];
         }
 
-        var paths = request.Environment.Values.Where(Path.IsPathFullyQualified)
-            .Select(value => Path.TrimEndingDirectorySeparator(Path.GetFullPath(value)))
+        var paths = new Agent.Allowance(request.Allowed ?? []).Paths
             .Where(path => Directory.Exists(Path.GetDirectoryName(path)) && !VirtualDisk.IsDevice(path)).Distinct().ToList();
         var folders = paths.FindAll(Directory.Exists);
         return paths.ConvertAll(path => new SharedPath(path, IsWrittenInPlace(path) ? path : $"{scratch}/named{path}"));

@@ -57,6 +57,10 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
         {
             throw new CommandFailed(own?.Trouble ?? e.Message);
         }
+        catch (BadInput e) when (RefusalDoubts.FirstOf(app.Refusals()) is not null && app.Reports.Refusal is null)
+        {
+            throw new CommandFailed(e.Message); // a node has not started, and the input may not be to blame
+        }
         finally
         {
             if (store.Postgres is { } database && labId is not null)
@@ -82,7 +86,8 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
             if (application.HasSetUp)
             {
                 using var first = new ProcessDatabase(_template, isSetUp: true);
-                await AppBuild.SetUpDatabase(application.Description!, first.AddressFor("set-up"), stopped).ConfigureAwait(false);
+                await AppBuild.SetUpDatabase(application.Description!, first.AddressFor("set-up"), application.Allowed, stopped)
+                    .ConfigureAwait(false);
                 first.ShutDown();
             }
         }
@@ -125,7 +130,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
             throw new CommandFailed(refusal);
         }
 
-        result = AppRuns.Explained(nodes, result);
+        result = AppRuns.Explained(nodes, RefusalDoubts.Apply(result, app.Refusals()));
         _judged.AddRange(TestRecord.Of(request, "", 0, result).Judges);
         result = result with { CutShort = result.CutShort ?? UnreachedClaims.In(_judged) };
         var record = AppRuns.RecordOf(request, nodes, result) with { Folder = folder };

@@ -20,11 +20,13 @@ internal static class MissingServers
     /// <summary>A client may give up on its server at any time, so these say nothing even after a fault.</summary>
     private static readonly string[] OfCrashes = [AppJudges.KeepRunning, AgentJudges.RestartLoops];
 
+    public static bool IsTelemetry(string address) => TelemetryPorts.Any(port => address.EndsWith(port, StringComparison.Ordinal));
+
     /// <param name="result">A run that has ended.</param>
     /// <param name="addresses">The servers outside the lab that the program has tried to reach; mostly with their ports.</param>
     public static RunResult Apply(RunResult result, IEnumerable<string> addresses)
     {
-        var needed = addresses.Where(address => !TelemetryPorts.Any(port => address.EndsWith(port, StringComparison.Ordinal))).ToList();
+        var needed = addresses.Where(address => !IsTelemetry(address)).ToList();
         if (needed.Count == 0 || result.Verdict == RunVerdict.Holds)
         {
             return result;

@@ -64,7 +64,8 @@ internal sealed class LiveApp
     {
         lock (_gate)
         {
-            return [.. WatchedOrders.Verdicts(_watch, _app.Application.Workloads, TraceRing.Now, "lab test and lab simulate judge it")];
+            var verdicts = WatchedOrders.Verdicts(_watch, _app.Application.Workloads, TraceRing.Now, "lab test and lab simulate judge it");
+            return [.. verdicts.Select(one => one.Verdict == RunVerdict.Broken ? RefusalDoubts.Apply(one, _app.Refusals()) : one)];
         }
     }
 

@@ -7,13 +7,15 @@ internal sealed unsafe class CallFilter
     public const uint Deny = 0x0005_0000 | AccessDenied;
     public const int AccessDenied = 13;
 
-    private const ushort Load = 0x20, IfEqual = 0x15, Answer = 0x06;
-    private const int Seccomp = 317, SetFilter = 1, AllThreads = 1;
+    private const ushort Load = 0x20, IfEqual = 0x15, IfAnyBit = 0x45, Answer = 0x06;
+    private const int Seccomp = 317, SetFilter = 1, AllThreads = 1, WithListener = 8;
+    private const uint X64 = 0xC000_003E;
 
     /// <summary>Without this flag, older kernels turn off a kind of speculation, which slows all code down.</summary>
     private const int KeepsSpeculation = 4;
 
-    private readonly List<Instruction> _code = [];
+    /// <summary>The calls of a program for 32 bits have other numbers, so they are all denied.</summary>
+    private readonly List<Instruction> _code = [new(Load, 0, 0, 4), new(IfEqual, 1, 0, X64), new(Answer, 0, 0, Deny)];
 
     public void Add(uint answer, params IEnumerable<int> calls)
     {
@@ -24,9 +26,10 @@ internal sealed unsafe class CallFilter
     }
 
     /// <summary>Adds a rule for a call in which the lower half of one argument has this value.</summary>
-    public void AddIf(uint answer, int call, int argument, int value) => _code.AddRange(
-        new(Load, 0, 0, 0), new(IfEqual, 0, 3, (uint)call),
-        new(Load, 0, 0, (uint)(16 + (8 * argument))), new(IfEqual, 0, 1, (uint)value), new(Answer, 0, 0, answer));
+    public void AddIf(uint answer, int call, int argument, int value) => AddRule(answer, call, argument, IfEqual, value);
+
+    /// <summary>Adds a rule for a call in which the lower half of one argument has any of these bits.</summary>
+    public void AddIfAnyBit(uint answer, int call, int argument, int bits) => AddRule(answer, call, argument, IfAnyBit, bits);
 
     /// <summary>Applies it to the calling thread and all that descend from it.</summary>
     public void ApplyToThread() => Apply(0);
@@ -37,9 +40,21 @@ internal sealed unsafe class CallFilter
     /// <returns>The descriptor on which Linux asks. Negative before Linux 5.7, or if a container has a listener already.</returns>
     public int ApplyWithListener()
     {
-        const int withListener = 8 | 16;
-        return Apply(AllThreads | withListener);
+        const int failsPlainly = 16;
+        return Apply(AllThreads | WithListener | failsPlainly);
     }
+
+    /// <summary>Like <see cref="ApplyWithListener"/>, for the calling thread and all that descend from it.</summary>
+    public int ApplyToThreadWithListener()
+    {
+        // From Linux 5.19 on, a signal need not interrupt a call that is being decided.
+        const int waitsForAnswer = 32;
+        return Apply(WithListener | waitsForAnswer) is >= 0 and var listener ? listener : Apply(WithListener);
+    }
+
+    private void AddRule(uint answer, int call, int argument, ushort test, int value) => _code.AddRange(
+        new(Load, 0, 0, 0), new(IfEqual, 0, 3, (uint)call),
+        new(Load, 0, 0, (uint)(16 + (8 * argument))), new(test, 0, 1, (uint)value), new(Answer, 0, 0, answer));
 
     private int Apply(int flags)
     {

@@ -23,15 +23,14 @@ internal static unsafe class Confinement
 
     public static bool CanForbidWrites => IsSupported && Landlock.IsAvailable;
 
-    private static bool IsSupported => OperatingSystem.IsLinux() && RuntimeInformation.ProcessArchitecture == Architecture.X64;
+    public static bool IsSupported => OperatingSystem.IsLinux() && RuntimeInformation.ProcessArchitecture == Architecture.X64;
 
     /// <summary>Call it first in a process, because it may start that process again.</summary>
     /// <param name="writable">The files and folders that the process may change.</param>
     /// <exception cref="CannotSimulate">Linux refuses.</exception>
     public static void ApplyToProcess(IReadOnlyList<string> writable)
     {
-        const int noNewPrivileges = 38;
-        if (!IsSupported || prctl(noNewPrivileges, 1, 0, 0, 0) != 0)
+        if (!IsSupported || !DropPrivileges())
         {
             return;
         }
@@ -64,15 +63,22 @@ internal static unsafe class Confinement
 
         // The C library asks local services over such sockets, and goes on without them.
         var filter = new CallFilter();
-        filter.AddIf(CallFilter.Deny, Warden.Socket, argument: 0, Warden.UnixFamily);
-        filter.AddIf(CallFilter.Deny, Warden.Socket, argument: 0, Warden.NetlinkFamily);
-        filter.Add(CallFilter.RaiseSignal, Warden.Socket);
+        filter.AddIf(CallFilter.Deny, AddressCalls.Socket, argument: 0, AddressCalls.UnixFamily);
+        filter.AddIf(CallFilter.Deny, AddressCalls.Socket, argument: 0, AddressCalls.NetlinkFamily);
+        filter.Add(CallFilter.RaiseSignal, AddressCalls.Socket);
         filter.ApplyToThread();
+    }
+
+    /// <summary>Linux confines a thread without root only if neither it nor its children can gain rights, as through <c>sudo</c>.</summary>
+    public static bool DropPrivileges()
+    {
+        const int noNewPrivileges = 38;
+        return prctl(noNewPrivileges, 1, 0, 0, 0) == 0;
     }
 
     /// <summary>The exception for the call that has just failed.</summary>
     public static CannotSimulate Failed() =>
-        new($"Linux does not let the simulation confine its process ({Marshal.GetLastPInvokeErrorMessage()}), so it does not start.");
+        new($"Linux does not let the lab confine the program ({Marshal.GetLastPInvokeErrorMessage()}), so it does not start.");
 
     /// <summary>
     /// .NET has started threads before <c>Main</c>, and before Linux 7.0, Landlock binds only the calling one. So the process starts again

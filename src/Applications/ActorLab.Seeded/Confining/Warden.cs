@@ -1,7 +1,5 @@
 using System.Globalization;
-using System.Runtime.InteropServices;
-using System.Text;
-using static ActorLab.Seeded.LibC;
+using static ActorLab.Seeded.AddressCalls;
 
 namespace ActorLab.Seeded;
 
@@ -11,12 +9,8 @@ namespace ActorLab.Seeded;
 /// PostgreSQL is a child of the worker, and is under the same rules.
 /// </summary>
 /// <param name="writable">Resolved paths.</param>
-internal sealed unsafe class Warden(string[] writable)
+internal sealed class Warden(string[] writable)
 {
-    public const int Socket = 41, UnixFamily = 1, NetlinkFamily = 16;
-
-    private const int Control = 16, Connect = 42, None = -1, CurrentFolder = -100;
-
     /// <summary>kill, rt_sigqueueinfo, tkill, tgkill and rt_tgsigqueueinfo. The first argument of each is the receiver.</summary>
     private static readonly int[] Signals = [62, 129, 200, 234, 297];
 
@@ -35,17 +29,6 @@ internal sealed unsafe class Warden(string[] writable)
     /// <summary>The requests of ioctl that change the flags of a file.</summary>
     private static readonly int[] FlagRequests = [0x4008_6602, 0x401C_5820];
 
-    private static readonly Dictionary<int, FileCall> FileCalls = new[]
-    {
-        new FileCall([90, 92, 132, 235, 188, 197], None, Path: 0), // chmod, chown, utime, utimes, setxattr, removexattr
-        new FileCall([94, 189, 198], None, Path: 0) { FollowsLink = false },
-        new FileCall([91, 93, 190, 199], Descriptor: 0, None),
-        new FileCall([261, 268], Descriptor: 0, Path: 1), // futimesat, fchmodat
-        new FileCall([463, 466], Descriptor: 0, Path: 1) { Flags = 2 }, // setxattrat, removexattrat
-        new FileCall([280, 452], Descriptor: 0, Path: 1) { Flags = 3 }, // utimensat, fchmodat2
-        new FileCall([260], Descriptor: 0, Path: 1) { Flags = 4 }, // fchownat
-    }.SelectMany(kind => kind.Numbers.Select(number => (number, kind))).ToDictionary();
-
     /// <summary>Told, on the warden's thread, of a file whose mode, owner, dates or attributes this process tried to change.</summary>
     public required Action<string> RefusedChange { get; init; }
 
@@ -60,14 +43,14 @@ internal sealed unsafe class Warden(string[] writable)
 
         foreach (var request in FlagRequests)
         {
-            filter.AddIf(CallFilter.Deny, Control, argument: 1, request);
+            filter.AddIf(CallFilter.Deny, SystemCall.Control, argument: 1, request);
         }
 
         filter.Add(CallFilter.Deny, Forbidden);
-        filter.Add(CallFilter.AskListener, [Socket, Connect, .. Signals, .. SharedMemory, .. FileCalls.Keys]);
+        filter.Add(CallFilter.AskListener, [Socket, Connect, .. Signals, .. SharedMemory, .. FileCalls.OfAttributes]);
         if (filter.ApplyWithListener() is >= 0 and var listener)
         {
-            new Thread(() => Listen(listener)) { IsBackground = true, Name = "warden" }.Start();
+            new Thread(() => SystemCall.Serve(listener, Decide)) { IsBackground = true, Name = "warden" }.Start();
             return;
         }
 
@@ -77,10 +60,8 @@ internal sealed unsafe class Warden(string[] writable)
         plain.ApplyToProcess();
     }
 
-    private static bool IsOwn(int thread) => Directory.Exists($"/proc/self/task/{thread}");
-
     /// <summary>A negative number stands for the group of that process. A process that is gone counts as one of ours.</summary>
-    private static bool IsOwnOrDescendant(int receiver)
+    public static bool IsOwnOrDescendant(int receiver)
     {
         try
         {
@@ -102,119 +83,47 @@ internal sealed unsafe class Warden(string[] writable)
         }
     }
 
-    /// <returns>Null if the caller's memory cannot be read.</returns>
-    private static string? ReadText(int thread, long address, int maxBytes = 4_096)
-    {
-        var memory = open($"/proc/{thread}/mem", CloseOnExec);
-        var buffer = stackalloc byte[maxBytes];
-        var length = (int)pread(memory, buffer, maxBytes, address);
-        _ = close(memory);
-        return length < 0 ? null : Encoding.UTF8.GetString(buffer, length).Split('\0', 2)[0];
-    }
+    private static bool IsOwn(int thread) => Directory.Exists($"/proc/self/task/{thread}");
 
-    /// <summary>The path by which this thread reaches what the caller means.</summary>
-    private static string PathFor(int thread, int descriptor, string path)
-    {
-        var start = descriptor == CurrentFolder ? $"/proc/{thread}/cwd" : $"/proc/{thread}/fd/{descriptor}";
-        return path.Length == 0 ? start : Path.Combine(start, path);
-    }
+    private CallAnswer Decide(SystemCall call) => Allows(call) ? CallAnswer.GoOn : CallAnswer.Denied;
 
-    private void Listen(int listener)
+    private bool Allows(SystemCall call)
     {
-        const int receive = unchecked((int)0xC050_2100), send = unchecked((int)0xC018_2101), goOn = 1;
-        while (true)
-        {
-            // Receiving fails if a signal has interrupted the caller meanwhile. It then asks again.
-            var call = default(Call);
-            if (syscall(Control, listener, receive, (nint)(&call), 0) == 0)
-            {
-                var reply = Allows(&call) ? new Reply(call.Id, 0, 0, goOn) : new Reply(call.Id, 0, -CallFilter.AccessDenied, 0);
-                _ = syscall(Control, listener, send, (nint)(&reply), 0);
-            }
-        }
-    }
-
-    private bool Allows(Call* call)
-    {
-        const int stream = 1, typeMask = 0xF, pathOffset = 2;
-        var arguments = call->Arguments;
-        if (call->Number == Socket)
+        const int stream = 1, typeMask = 0xF;
+        var arguments = call.Arguments;
+        if (call.Number == Socket)
         {
             return (int)arguments[0] == UnixFamily && (arguments[1] & typeMask) == stream;
         }
 
-        if (Signals.Contains(call->Number))
+        if (Signals.Contains(call.Number))
         {
             return IsOwnOrDescendant((int)arguments[0]);
         }
 
-        if (SharedMemory.Contains(call->Number))
+        if (SharedMemory.Contains(call.Number))
         {
-            return !IsOwn(call->Thread);
+            return !IsOwn(call.Thread);
         }
 
-        if (call->Number == Connect)
-        {
-            // An abstract address begins with a zero.
-            return ReadText(call->Thread, arguments[1] + pathOffset, Math.Clamp((int)arguments[2] - pathOffset, 0, 108)) is [_, ..] path
-                && IsWritable(Resolve(PathFor(call->Thread, CurrentFolder, path)));
-        }
-
-        return AllowsChange(call->Thread, FileCalls[call->Number], arguments);
+        return call.Number == Connect ? TargetsOf(call) is [{ Unix: { } path }] && IsWritable(path) : AllowsChange(call);
     }
 
-    private bool AllowsChange(int thread, FileCall kind, long* arguments)
+    private bool AllowsChange(SystemCall call)
     {
-        const int noFollow = 0x100;
-        var path = kind.Path == None || arguments[kind.Path] == 0 ? "" : ReadText(thread, arguments[kind.Path]);
-        if (path is null)
+        if (FileCalls.ChangedBy(call) is not { } files)
         {
-            return !IsOwn(thread); // in a container, root cannot look into PostgreSQL, which runs as another user
+            return !IsOwn(call.Thread); // in a container, root cannot look into PostgreSQL, which runs as another user
         }
 
-        var descriptor = kind.Descriptor == None ? CurrentFolder : (int)arguments[kind.Descriptor];
-        var followsLink = path.Length == 0 || (kind.FollowsLink && (kind.Flags == None || (arguments[kind.Flags] & noFollow) == 0));
-        var file = Resolve(PathFor(thread, descriptor, path), followsLink);
-        if (file is null || IsWritable(file))
+        var refused = files.Find(file => !IsWritable(file));
+        if (refused is not null && IsOwn(call.Thread))
         {
-            return true; // for a missing file, the call fails as it should
+            RefusedChange(refused);
         }
 
-        if (IsOwn(thread))
-        {
-            RefusedChange(file);
-        }
-
-        return false;
+        return refused is null;
     }
 
-    private bool IsWritable(string? path) => path is not null && Array.Exists(writable, root => VirtualDisk.IsWithin(path, root));
-
-    /// <summary>System calls that change a file, with the places of their arguments.</summary>
-    private sealed record FileCall(int[] Numbers, int Descriptor, int Path)
-    {
-        public int Flags { get; init; } = None;
-
-        public bool FollowsLink { get; init; } = true;
-    }
-
-    /// <summary>The layout of <c>struct seccomp_notif</c>.</summary>
-    [StructLayout(LayoutKind.Explicit)]
-    private struct Call
-    {
-        [FieldOffset(0)]
-        public ulong Id;
-
-        [FieldOffset(8)]
-        public int Thread;
-
-        [FieldOffset(16)]
-        public int Number;
-
-        [FieldOffset(32)]
-        public fixed long Arguments[6];
-    }
-
-    /// <summary>The layout of <c>struct seccomp_notif_resp</c>.</summary>
-    private readonly record struct Reply(ulong Id, long Value, int Error, uint Flags);
+    private bool IsWritable(string path) => Array.Exists(writable, root => VirtualDisk.IsWithin(path, root));
 }

@@ -34,7 +34,7 @@ internal static unsafe partial class LibC
     }
 
     [LibraryImport("libc", SetLastError = true)]
-    public static partial nint syscall(nint number, nint first, nint second, nint third, nint fourth);
+    public static partial nint syscall(nint number, nint first, nint second, nint third, nint fourth, nint fifth = 0);
 
     [LibraryImport("libc")]
     public static partial int prctl(int option, nint second, nint third, nint fourth, nint fifth);
@@ -47,6 +47,9 @@ internal static unsafe partial class LibC
 
     [LibraryImport("libc")]
     public static partial nint pread(int descriptor, byte* buffer, nint count, long offset);
+
+    [LibraryImport("libc", StringMarshalling = StringMarshalling.Utf8)]
+    public static partial nint getxattr(string path, string name, byte* value, nint size);
 
     [LibraryImport("libc")]
     public static partial int close(int descriptor);

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 
 namespace ActorLab.Lab;
 
@@ -14,6 +15,7 @@ internal sealed record ChildResult(int ExitCode, IReadOnlyList<string> Output, I
 internal static class ChildProcesses
 {
     private static readonly Dictionary<Process, Child> Running = [];
+    private static readonly ConditionalWeakTable<ProcessStartInfo, Func<Func<Process>, Process>> Starters = [];
     private static readonly ChildGuard? Guard = OperatingSystem.IsWindows() ? null : new();
     private static readonly Lazy<BlockingCollection<Action>> Starts = new(StartParentThread);
 
@@ -44,6 +46,11 @@ internal static class ChildProcesses
         });
         return started.Task;
     }
+
+    /// <summary>Lets other code choose the thread that will start this child, and what the child inherits from it.</summary>
+    /// <param name="start">A child that is started later.</param>
+    /// <param name="starter">Calls the function that it gets, on a thread that outlives the child.</param>
+    public static void StartThrough(ProcessStartInfo start, Func<Func<Process>, Process> starter) => Starters.AddOrUpdate(start, starter);
 
     /// <summary>Runs a child to its end, and collects what it prints.</summary>
     /// <param name="start">The program and its arguments.</param>
@@ -138,7 +145,7 @@ internal static class ChildProcesses
         lock (Running)
         {
             var mark = Guard?.Mark(start) ?? "";
-            var process = Process.Start(start)!;
+            var process = Starters.TryGetValue(start, out var starter) ? starter(() => Process.Start(start)!) : Process.Start(start)!;
             var job = OperatingSystem.IsWindows() ? WindowsJob.Around(process) : null;
             Running[process] = new Child(process.Id, mark, graceSeconds, job);
             TellGuard();

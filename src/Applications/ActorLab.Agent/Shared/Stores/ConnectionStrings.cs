@@ -31,6 +31,40 @@ internal static class ConnectionStrings
         return string.Join(',', kept);
     }
 
+    /// <summary>The servers or the file that a connection string names, as entries of an <see cref="Allowance"/>.</summary>
+    public static List<string> PlacesOf(string connection)
+    {
+        var server = ServerOf(connection);
+        var port = Value(connection, "port");
+        if (server is null)
+        {
+            // A URL or a list of Redis' servers. Without a port, a server has the one that is usual for its kind.
+            var usual = connection.StartsWith("mongodb", StringComparison.Ordinal) ? 27017 : 6379;
+            var servers = DatabaseOf(connection).Split('/')[0].Split(',').Where(one => Allowance.AddressIn(one) is not null);
+            return [.. servers.Select(one => WithPort(one, $"{usual}"))];
+        }
+
+        var isPostgres = Value(connection, "host") is not null || port is not null;
+        if (Value(connection, "database", "initial catalog", "db") is null && !isPostgres && Value(connection, "server") is null)
+        {
+            return server.Length == 0 || IsInMemory(connection) ? [] : [Path.GetFullPath(server.Split('?')[0].Replace("file:", ""))];
+        }
+
+        // SQL Server has its port after a comma.
+        var listed = server.Replace("tcp:", "", StringComparison.OrdinalIgnoreCase).Split(',', StringSplitOptions.TrimEntries);
+        if (listed is [var host, var number] && ushort.TryParse(number, out _))
+        {
+            return [WithPort(host, number)];
+        }
+
+        string[] ports = port is not null ? [port] : isPostgres ? ["5432"] : ["5432", "1433", "3306"];
+        return [.. listed.SelectMany(one => ports.Select(each => WithPort(one, each)))];
+
+        static string WithPort(string host, string port) => host.StartsWith('/') ? Path.Combine(host, $".s.PGSQL.{port}")
+            : Allowance.AddressIn(host) is (var name, null) ? name.Contains(':') ? $"[{name}]:{port}" : $"{name}:{port}"
+            : host;
+    }
+
     /// <summary>Whether SQLite would keep this database in memory.</summary>
     public static bool IsInMemory(string connection)
     {

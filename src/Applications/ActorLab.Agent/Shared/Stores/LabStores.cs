@@ -38,6 +38,9 @@ internal class LabStores(string folder, string node)
 
     public bool KeepsJournal { get; init; }
 
+    /// <summary>Told the connection string of each store that starts as it is configured.</summary>
+    public Action<string> KeptConnection { get; set; } = _ => { };
+
     /// <summary>Whether the process runs a test method, and is not a node.</summary>
     public bool IsOfTest { get; init; }
 

@@ -27,6 +27,9 @@ internal sealed class SqlOverrides(LabStores stores, CodedConnections coded)
             journal is not null && database.Length > 0 && ConnectionStrings.DatabaseOf(TextAt(journal, Connection)) == database;
     }
 
+    /// <summary>The connection string that a plug-in uses if it is left alone; empty if it has none.</summary>
+    public string ConnectionOf(Config section) => InCode(section) ?? TextAt(section, Connection);
+
     /// <summary>All sections that have a connection and look like this library's. Its defaults may name their classes later.</summary>
     public void RedirectAll(SettingOverrides hocon)
     {
@@ -60,7 +63,7 @@ internal sealed class SqlOverrides(LabStores stores, CodedConnections coded)
     {
         var owner = journal ?? section;
         var original = TextAt(owner, Connection);
-        var inCode = coded.Of(TextAt(owner, "plugin-id") is { Length: > 0 } id ? id : UsualJournal);
+        var inCode = InCode(owner);
         var database = stores.WithConnection(original);
         if (database is null && inCode is null && ConnectionStrings.IsInMemory(original)
             && TextAt(owner, "provider-name") is var provider && provider.StartsWith("SQLite", StringComparison.OrdinalIgnoreCase))
@@ -90,4 +93,6 @@ internal sealed class SqlOverrides(LabStores stores, CodedConnections coded)
         hocon.Set($"{prefix}auto-initialize", true);
         Say(path, database.Shown);
     }
+
+    private string? InCode(Config section) => coded.Of(TextAt(section, "plugin-id") is { Length: > 0 } id ? id : UsualJournal);
 }

@@ -85,6 +85,7 @@ internal sealed class StoreGuard
         else if (_stores.KeepsJournal)
         {
             Say(path, "as configured");
+            _stores.KeptConnection(_sql.ConnectionOf(section));
         }
         else if (plugin.SqlBase is { } sql)
         {
@@ -115,9 +116,15 @@ internal sealed class StoreGuard
     /// <returns>The section as it is, unless it is that of a query plug-in with a connection of its own.</returns>
     public Config IfQuery(string path, Config section, Config all)
     {
-        if (_stores.KeepsJournal || PluginClass.In(section) is not { IsQuery: true, AsksItsJournal: false } plugin
+        if (PluginClass.In(section) is not { IsQuery: true, AsksItsJournal: false } plugin
             || (_stores.IsOfTest && plugin.IsTestDouble(section)))
         {
+            return section;
+        }
+
+        if (_stores.KeepsJournal)
+        {
+            _stores.KeptConnection(_sql.ConnectionOf(section));
             return section;
         }
 

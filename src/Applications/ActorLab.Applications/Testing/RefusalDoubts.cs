@@ -1,0 +1,52 @@
+using ActorLab.Agent;
+using ActorLab.Core;
+using ActorLab.Inspection;
+using ActorLab.Lab;
+
+namespace ActorLab.Applications;
+
+/// <summary>
+/// A program that was kept from its database or its files may crash, fall silent or answer wrongly, so none of that counts against it.
+/// A failure stays if it was complete before the first refusal, or if it is a second instance of an actor, which Akka alone decides.
+/// </summary>
+internal static class RefusalDoubts
+{
+    /// <summary>The first of the refusals that may have caused a failure; null if there is none.</summary>
+    public static AgentEvent? FirstOf(IEnumerable<AgentEvent> refusals) =>
+        refusals.Where(one => !MissingServers.IsTelemetry(one.Subject)).MinBy(one => one.At);
+
+    public static RunResult Apply(RunResult result, IEnumerable<AgentEvent> refusals)
+    {
+        if (FirstOf(refusals) is not { } first || result.Verdict == RunVerdict.Holds)
+        {
+            return result;
+        }
+
+        var doubted = result with { Findings = [.. result.Findings.Select(Doubt)] };
+        return doubted.Verdict == RunVerdict.Broken ? doubted : doubted with { CutShort = WithCause(result.Sentence, first) };
+
+        RunFinding Doubt(RunFinding finding) =>
+            finding.Verdict == RunVerdict.Broken && finding.Name != SingleInstanceJudge.Name && !WasComplete(finding)
+                ? finding with { Verdict = RunVerdict.Undecided, At = null }
+                : finding;
+
+        // Other findings are about a time that begins at their moment. An answer that is wrong may have been under way for a while.
+        bool WasComplete(RunFinding finding)
+        {
+            var refusedAt = first.At - result.Began;
+            return (finding.Evidence is not null || finding.Name == AppJudges.KeepRunning) && finding.At < refusedAt
+                && !result.History.Operations.Any(one => one.InvokedAt <= finding.At && one.CompletedAt >= refusedAt);
+        }
+    }
+
+    /// <param name="verdict">Of a running lab.</param>
+    /// <param name="refusals">All so far.</param>
+    public static LiveVerdict Apply(LiveVerdict verdict, IEnumerable<AgentEvent> refusals) =>
+        verdict.Verdict == RunVerdict.Broken && verdict.Name != SingleInstanceJudge.Name && FirstOf(refusals) is { } first
+            && first.At <= verdict.At
+            ? verdict with { Verdict = RunVerdict.Undecided, Sentence = WithCause(verdict.Sentence, first) }
+            : verdict;
+
+    public static string WithCause(string sentence, AgentEvent refusal) =>
+        $"{sentence} A refusal may have caused that. {AllowedEntries.Explain(refusal)}";
+}
