@@ -48,8 +48,8 @@ public sealed class ReachSpecs : IDisposable
     }
 
     [ConfinedFact]
-    public async Task Writes_that_are_lost_after_a_refusal_are_undecided() =>
-        Assert.Matches($"is lost.* A refusal may have caused that.*--allow {_real}/", (await Test(3, "InFiles")).ReplaceLineEndings(" "));
+    public async Task Writes_that_are_lost_after_a_refusal_are_undecided() => Assert.Matches(
+        $"is lost.* A refusal may have caused that.*--allow {_real} ", (await Test(3, "InFiles")).ReplaceLineEndings(" "));
 
     [ConfinedFact]
     [Trait("Tier", "Weekly")]

@@ -59,6 +59,20 @@ public sealed class ReplayFileTests : IDisposable
         Assert.Throws<BadInput>(() => StormFile.Load(path));
     }
 
+    [Fact]
+    public void A_run_grants_itself_nothing_real()
+    {
+        var kept = Path.Combine(Architecture.Repository.Root, "docs", "examples", "mistakes", "StaleCache", "run.json");
+        var path = Path.Combine(_folder.FullName, "run.json");
+        var run = System.Text.Json.Nodes.JsonNode.Parse(File.ReadAllText(kept))!;
+        run["app"]!["allowed"] = new System.Text.Json.Nodes.JsonArray(_folder.FullName);
+        run["app"]!["keepsJournal"] = true;
+        run["app"]!["refusesConnections"] = true;
+        File.WriteAllText(path, run.ToJsonString());
+
+        Assert.True(StormFile.Load(path).App is { Allowed: null, KeepsJournal: false });
+    }
+
     private string Replay(string path, AppRequest app, string? typed)
     {
         using var said = new StringWriter();

@@ -28,6 +28,7 @@ internal sealed class AppConfinement(Action<AgentEvent> refused) : IDisposable
 
     private readonly ScratchFolder _temporary = new("actorlab-app-");
     private readonly ConcurrentDictionary<string, bool> _seen = [];
+    private readonly ConcurrentDictionary<string, string> _firstNewIn = [];
     private readonly Dictionary<AgentEvent, int> _doubtful = [];
 
     /// <summary>The temporary folder of the processes.</summary>
@@ -82,6 +83,14 @@ internal sealed class AppConfinement(Action<AgentEvent> refused) : IDisposable
         {
             refused(refusal);
         }
+    }
+
+    /// <summary>A program that makes several files in a folder may choose any names, so from the second on, the folder is named.</summary>
+    public void RefuseChange(string path)
+    {
+        var folder = Path.GetDirectoryName(path) ?? path;
+        var isFurther = !Path.Exists(path) && _firstNewIn.Count < MaxRefusals && _firstNewIn.GetOrAdd(folder, path) != path;
+        Refuse(Reach.FileChange, isFurther ? folder : path);
     }
 
     /// <summary>Nobody listens at this address of the machine. That counts as a refusal only if no node comes to listen there.</summary>

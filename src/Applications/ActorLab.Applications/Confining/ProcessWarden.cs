@@ -91,7 +91,7 @@ internal sealed class ProcessWarden
     {
         if (paths?.Find(path => !IsHarmless(path) && !IsAllowed(path)) is { } refused)
         {
-            _confinement.Refuse(Reach.FileChange, refused);
+            _confinement.RefuseChange(refused);
             return CallAnswer.Denied;
         }
 

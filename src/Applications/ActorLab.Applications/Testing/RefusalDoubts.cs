@@ -12,10 +12,15 @@ namespace ActorLab.Applications;
 internal static class RefusalDoubts
 {
     /// <summary>The first of the refusals that may have caused a failure; null if there is none.</summary>
-    public static AgentEvent? FirstOf(IEnumerable<AgentEvent> refusals) =>
-        refusals.Where(one => !MissingServers.IsTelemetry(one.Subject)).MinBy(one => one.At);
+    /// <remarks>If the folder of its file was refused later, it names that folder, because allowing the file would not be enough.</remarks>
+    public static AgentEvent? FirstOf(IReadOnlyList<AgentEvent> refusals)
+    {
+        var first = refusals.Where(one => !MissingServers.IsTelemetry(one.Subject)).MinBy(one => one.At);
+        var folder = Path.GetDirectoryName(first?.Subject);
+        return refusals.Any(one => one.Subject == folder) ? first! with { Subject = folder! } : first;
+    }
 
-    public static RunResult Apply(RunResult result, IEnumerable<AgentEvent> refusals)
+    public static RunResult Apply(RunResult result, IReadOnlyList<AgentEvent> refusals)
     {
         if (FirstOf(refusals) is not { } first || result.Verdict == RunVerdict.Holds)
         {
@@ -41,7 +46,7 @@ internal static class RefusalDoubts
 
     /// <param name="verdict">Of a running lab.</param>
     /// <param name="refusals">All so far.</param>
-    public static LiveVerdict Apply(LiveVerdict verdict, IEnumerable<AgentEvent> refusals) =>
+    public static LiveVerdict Apply(LiveVerdict verdict, IReadOnlyList<AgentEvent> refusals) =>
         verdict.Verdict == RunVerdict.Broken && verdict.Name != SingleInstanceJudge.Name && FirstOf(refusals) is { } first
             && first.At <= verdict.At
             ? verdict with { Verdict = RunVerdict.Undecided, Sentence = WithCause(verdict.Sentence, first) }
