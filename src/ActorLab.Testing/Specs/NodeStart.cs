@@ -3,6 +3,8 @@ using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Cluster;
 using Akka.Configuration;
+using Akka.Persistence.Journal;
+using Akka.Persistence.Snapshot;
 using Akka.TestKit;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -93,11 +95,25 @@ internal static class NodeStart
     {
         if (!system.WhenTerminated.IsCompleted)
         {
+            StopStores((ExtendedActorSystem)system);
             _ = CoordinatedShutdown.Get(system).Run(new SpecCrash(), CoordinatedShutdown.PhaseActorSystemTerminate);
             ((ExtendedActorSystem)system).Guardian.Stop();
         }
 
         return system.WhenTerminated;
+    }
+
+    /// <summary>Unlike a real crash, this one runs <c>PostStop</c>. What an actor saves there must not be stored.</summary>
+    private static void StopStores(ExtendedActorSystem system)
+    {
+        foreach (var child in ((ActorRefWithCell)system.SystemGuardian).Children.OfType<ActorRefWithCell>())
+        {
+            var type = child.Underlying.Props.Type;
+            if (type.IsAssignableTo(typeof(SnapshotStore)) || type.IsAssignableTo(typeof(WriteJournalBase)))
+            {
+                child.Stop();
+            }
+        }
     }
 
     private sealed class SpecCrash : CoordinatedShutdown.Reason

@@ -78,7 +78,7 @@ public static class SpecHocon
         var merged = Merge(
         [
             "akka.coordinated-shutdown.exit-clr = off", // The process is the test runner's.
-            stores?.Snapshots(own),
+            stores?.Snapshots(own, node!.Value, hasApplication: application is not null),
             own,
             PlainActors.Network(port),
             .. application is null ? [] : ApplicationSettings.Confine(application, stores!),

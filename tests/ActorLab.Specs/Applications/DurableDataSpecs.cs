@@ -24,6 +24,12 @@ public sealed class DurableDataSpecs : IDisposable
     public Task So_they_do_on_processes() => Lab(0, ["test", "--app", $"{Apps.Stores}#AllRestart"]);
 
     [Fact]
+    public async Task With_port_0_they_are_lost_as_with_LMDB() => Assert.Contains(
+        "the key is back",
+        await Lab(1, ["simulate", "--app", $"{Apps.Stores}#AllRestart", "--settings=akka.remote.dot-netty.tcp.port=0", .. Quick]),
+        StringComparison.Ordinal);
+
+    [Fact]
     public Task A_test_method_has_durable_keys() =>
         Lab(0, ["simulate", "--app", Apps.Stores, "--test=Survives_its_system", "--runs=2", "--threads=1"]);
 

@@ -72,7 +72,12 @@ public sealed class SpecStoreSpecs(ITestOutputHelper output)
         var started = Channel.CreateUnbounded<string>();
         var routing = HashCodeMessageExtractor.Create(1, _ => null);
         Func<string, Props> entity = id => Props.Create(() => new Entity(id, started.Writer));
-        var remembering = new ShardOptions { RememberEntities = true, RememberEntitiesStore = RememberEntitiesStore.DData };
+        var remembering = new ShardOptions
+        {
+            StateStoreMode = StateStoreMode.DData,
+            RememberEntities = true,
+            RememberEntitiesStore = RememberEntitiesStore.DData,
+        };
         var options = isHosted
             ? new SpecOptions
             {

@@ -18,12 +18,6 @@ internal static class ApplicationSettings
         }
         """;
 
-    /// <summary>Without a class, a node gets the lab's durable store.</summary>
-    private const string NoDurableStore = """
-        akka.cluster.distributed-data.durable.store-actor-class = ""
-        akka.cluster.sharding.distributed-data.durable.store-actor-class = ""
-        """;
-
     private const string FreeConsolePort = """petabridge.cmd { host = "127.0.0.1", port = 0 }""";
 
     /// <summary>The application's settings, under the overrides that confine it.</summary>
@@ -34,7 +28,7 @@ internal static class ApplicationSettings
         [
             $"akka.extensions = [{string.Join(", ", extensions)}]",
             NoDiscovery,
-            NoDurableStore,
+            DurableStores(application),
             FreeConsolePort,
             new ApplicationStores(application, stores).Overrides(),
             application,
@@ -49,6 +43,22 @@ internal static class ApplicationSettings
 
         // Akka.Hosting adds this list to the settings last, and has no public way to change it.
         (AkkaInternals.HostedExtensions.Peek(akka) as List<Type>)?.RemoveAll(type => IsDiscovery(type.FullName!));
+    }
+
+    /// <summary>Without a class, a node gets the lab's durable store. It loses what LMDB would, if that is the application's.</summary>
+    private static Config DurableStores(Config application)
+    {
+        var pairs = new Dictionary<string, string>();
+        var store = "";
+        foreach (var section in (string[])["akka.cluster.distributed-data.durable", "akka.cluster.sharding.distributed-data.durable"])
+        {
+            store = application.GetString($"{section}.store-actor-class", store);
+            var isLost = NodeSystem.IsLmdb(store) && FileDurableStore.IsLostAtRestart(application, $"{section}.lmdb");
+            pairs[$"{section}.store-actor-class"] = LabHocon.Quote("");
+            pairs[$"{section}.lmdb.{FileDurableStore.BeginsEmpty}"] = isLost ? "on" : "off";
+        }
+
+        return LabHocon.FromPairs(pairs);
     }
 
     private static bool IsDiscovery(string type) => type.Trim().Split('.') is ["Akka", "Management" or "Discovery", ..];

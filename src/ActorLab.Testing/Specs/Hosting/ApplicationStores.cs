@@ -1,3 +1,4 @@
+using ActorLab.Agent;
 using ActorLab.Cluster;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
@@ -10,7 +11,8 @@ namespace ActorLab.Testing;
 
 /// <summary>
 /// Points an application's persistence plug-ins at <see cref="SpecStores"/>, so that its real databases are never opened. Each plug-in
-/// keeps its section, and with it its id, event adapters, circuit breaker and replay filter.
+/// keeps its section, and with it its id, event adapters, circuit breaker and replay filter. No store becomes more durable or more widely
+/// shared than it is: one in memory dies with its node, and local snapshots stay on their node's disk.
 /// </summary>
 /// <param name="application">The settings that its code has given to Akka.Hosting.</param>
 /// <param name="stores">Those of the spec.</param>
@@ -18,6 +20,10 @@ internal sealed class ApplicationStores(Config application, SpecStores stores)
 {
     private const string Connection = "connection-string";
     private const string DefaultJournal = "akka.persistence.journal.plugin";
+    private const string MemoryJournal = "akka.persistence.journal.inmem";
+
+    /// <summary>Tells this start of this node from all others.</summary>
+    private readonly Guid _start = Guid.NewGuid();
 
     private enum Kind
     {
@@ -32,15 +38,14 @@ internal sealed class ApplicationStores(Config application, SpecStores stores)
         var sections = SectionsIn(application.Root, "").ToDictionary(section => section.Path, section => section.Settings);
 
         // Akka's own defaults may have the whole section of the journal that the application has chosen.
-        if (application.GetString(DefaultJournal, "") is { Length: > 0 } chosen)
-        {
-            sections.TryAdd(chosen, Config.Empty);
-        }
+        var chosen = application.GetString(DefaultJournal, "") is { Length: > 0 } named ? named : MemoryJournal;
+        sections.TryAdd(chosen, Config.Empty);
 
-        return LabHocon.FromPairs(
+        var settings =
             from section in sections
             from setting in Replace(section.Key, section.Value)
-            select KeyValuePair.Create($"{section.Key}.{setting.Key}", setting.Value is { } text ? LabHocon.Quote(text) : "null"));
+            select KeyValuePair.Create($"{section.Key}.{setting.Key}", setting.Value is { } text ? LabHocon.Quote(text) : "null");
+        return LabHocon.FromPairs(settings.Append(new(DefaultJournal, LabHocon.Quote(chosen))));
     }
 
     private static IEnumerable<(string Path, Config Settings)> SectionsIn(HoconValue? value, string prefix)
@@ -86,14 +91,25 @@ internal sealed class ApplicationStores(Config application, SpecStores stores)
     private static string MappingOf(Config plugin) =>
         new[] { TextAt(plugin, "table-compatibility-mode"), TextAt(plugin, "table-mapping"), "default" }.First(name => name.Length > 0);
 
+    /// <summary>Whether it is one of Akka's own that keep their data in memory or on the node's disk.</summary>
+    private static bool IsOfAkka(string path, Config section) => PluginClass.In(section) is { Name.Length: > 0 } plugin
+        ? plugin.IsOfAkka && plugin.Type != typeof(PersistencePluginProxy)
+        : path.Split('.') is ["akka", "persistence", _, "inmem" or "local"];
+
+    private static bool IsSqliteInMemory(Config section) => ConnectionStrings.IsInMemory(TextAt(section, Connection))
+        && TextAt(section, "provider-name").StartsWith("SQLite", StringComparison.OrdinalIgnoreCase);
+
     private static Dictionary<string, string?> RunAs<TPlugin>() =>
         new() { ["class"] = typeof(TPlugin).AssemblyQualifiedName!, [Connection] = "" };
 
     private Dictionary<string, string?> Replace(string path, Config section) => KindOf(path, section) switch
     {
         Kind.Journal when IsSql(section) => new(OnSqlite(section, section)) { ["class"] = typeof(SpecSqlJournal).AssemblyQualifiedName! },
-        Kind.Journal => RunAs<SpecJournal>(),
-        Kind.Snapshots => RunAs<LocalSnapshotStore>(),
+        Kind.Journal => new(RunAs<SpecJournal>()) { [SpecJournal.IsLocal] = IsOfAkka(path, section) ? "on" : "off" },
+        Kind.Snapshots when PluginClass.In(section).HasFolder => RunAs<LocalSnapshotStore>(), // SpecStores.Snapshots moves its folder
+        Kind.Snapshots when IsOfAkka(path, section) => [],
+        Kind.Snapshots when IsSqliteInMemory(section) => RunAs<MemorySnapshotStore>(),
+        Kind.Snapshots => RunAs<SpecSnapshots>(),
         Kind.Query when IsSql(section) => OnSqlite(section, JournalOf(section)),
         Kind.Query => RunAs<RefusedQueries>(),
         _ => [],
@@ -109,7 +125,7 @@ internal sealed class ApplicationStores(Config application, SpecStores stores)
     private Dictionary<string, string?> OnSqlite(Config plugin, Config journal) => new()
     {
         [$"{MappingOf(plugin)}.schema-name"] = null, // SQLite has no schemas.
-        [Connection] = stores.DatabaseFor(TextAt(journal, Connection)),
+        [Connection] = stores.DatabaseFor($"{(IsSqliteInMemory(journal) ? _start : null)}{TextAt(journal, Connection)}"),
         ["provider-name"] = "SQLite.MS",
         ["auto-initialize"] = "on",
     };

@@ -1,19 +1,24 @@
 using System.Collections.Immutable;
 using ActorLab.Agent;
 using Akka.Actor;
+using Akka.Configuration;
 using Akka.Persistence;
 using Akka.Persistence.Journal;
 
 namespace ActorLab.Testing;
 
-/// <summary>One node's journal plug-in over the events in <see cref="SpecStores"/>.</summary>
-internal sealed class SpecJournal : AsyncWriteJournal
+/// <summary>One node's journal plug-in over the events in <see cref="SpecStores"/>, or over its own.</summary>
+/// <param name="config">The plug-in's section.</param>
+internal sealed class SpecJournal(Config config) : AsyncWriteJournal
 {
+    /// <summary>A key in that section: whether the events belong to this start of this node alone.</summary>
+    public const string IsLocal = "actorlab-local";
+
     private readonly ActorSystem _system = Context.System;
     private readonly JournalAccess _access = JournalAccess.Of(Context.System);
 
     /// <summary>Akka names a journal's actor after its plug-in id.</summary>
-    private readonly SharedDatabase _events = JournalAccess.Of(Context.System).Stores.JournalOf(Context.Self.Path.Name);
+    private readonly SharedDatabase _events = JournalAccess.Of(Context.System).JournalOf(Context.Self.Path.Name, config.GetBoolean(IsLocal));
 
     public override Task ReplayMessagesAsync(
         IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max,

@@ -11,14 +11,14 @@ using Microsoft.Data.Sqlite;
 namespace ActorLab.Testing;
 
 /// <summary>
-/// What the plain actors of one spec store. It begins empty, outlives the nodes, and ends with the spec. All nodes share the journals
-/// and the snapshots. Events are in memory, except those of an application with Akka.Persistence.Sql, whose queries need a database.
-/// Durable data is not here, but in the folder of each node.
+/// What the plain actors of one spec store. It begins empty, outlives the nodes, and ends with the spec. All nodes share what stands for
+/// a database. Events are in memory, except those of an application with Akka.Persistence.Sql, whose queries need a database. What an
+/// application keeps in its own memory is not here, and durable data is in the folder of each node.
 /// </summary>
 /// <param name="folder">The spec's temporary folder.</param>
 internal sealed class SpecStores(string folder)
 {
-    private const string SnapshotFolder = "akka.persistence.snapshot-store.local.dir";
+    private const string LocalSnapshots = "akka.persistence.snapshot-store.local";
 
     private readonly ConcurrentDictionary<string, SharedDatabase> _journals = [];
     private readonly Dictionary<string, string> _databases = [];
@@ -33,7 +33,7 @@ internal sealed class SpecStores(string folder)
     public void Apply(params FaultAction[] actions) =>
         ImmutableInterlocked.Update(ref _faults, before => actions.Aggregate(before, (plan, action) => plan.After(action)!));
 
-    /// <summary>The events of the journal that has this plug-in id.</summary>
+    /// <summary>What is stored by the plug-in that has this id.</summary>
     public SharedDatabase JournalOf(string plugin) => _journals.GetOrAdd(plugin, _ => new SharedDatabase());
 
     /// <summary>Returns the connection string of the SQLite database that takes the place of one of the application's.</summary>
@@ -57,9 +57,19 @@ internal sealed class SpecStores(string folder)
         }
     }
 
-    /// <summary>The setting that keeps snapshots in the spec's folder.</summary>
+    /// <summary>The setting that keeps the snapshots of Akka's local store in the spec's folder.</summary>
     /// <param name="own">The spec's own settings. An absolute path among them is the user's choice, and stays.</param>
-    public Config Snapshots(Config own) => Path.IsPathRooted(own.GetString(SnapshotFolder, ""))
-        ? Config.Empty
-        : $"{SnapshotFolder} = {LabHocon.Quote(Path.Combine(folder, ".snapshots"))}";
+    /// <param name="node">The node.</param>
+    /// <param name="hasApplication">If not, and the spec has not chosen that store either, it stands for a database.</param>
+    public Config Snapshots(Config own, NodeId node, bool hasApplication)
+    {
+        if (Path.IsPathRooted(own.GetString($"{LocalSnapshots}.dir", "")))
+        {
+            return Config.Empty;
+        }
+
+        var isOnOwnDisk = hasApplication || own.HasPath(LocalSnapshots)
+            || own.GetString("akka.persistence.snapshot-store.plugin", "") == LocalSnapshots;
+        return $"{LocalSnapshots}.dir = {LabHocon.Quote(Path.Combine(folder, isOnOwnDisk ? $".snapshots-{node}" : ".snapshots"))}";
+    }
 }

@@ -12,31 +12,24 @@ internal sealed class SharedSnapshotStore : SnapshotStore
     private readonly ActorSystem _system = Context.System;
 
     protected override Task<SelectedSnapshot> LoadAsync(
-        string persistenceId, SnapshotSelectionCriteria criteria, CancellationToken cancellationToken)
-    {
-        var newest = _database.Of(persistenceId).Snapshots.FindLast(row => Matches(row.Metadata, criteria));
-        return Task.FromResult(newest is null ? null! : new SelectedSnapshot(newest.Metadata, newest.Value.Read(_system)));
-    }
+        string persistenceId, SnapshotSelectionCriteria criteria, CancellationToken cancellationToken) =>
+        Task.FromResult(_database.ReadSnapshot(_system, persistenceId, criteria)!);
 
     protected override Task SaveAsync(SnapshotMetadata metadata, object snapshot, CancellationToken cancellationToken)
     {
-        _database.Of(metadata.PersistenceId).Snapshots.Add(new StoredSnapshot(metadata, StoredValue.Of(_system, snapshot)));
+        _database.AddSnapshot(_system, metadata, snapshot);
         return Task.CompletedTask;
     }
 
     protected override Task DeleteAsync(SnapshotMetadata metadata, CancellationToken cancellationToken)
     {
-        _database.Of(metadata.PersistenceId).Snapshots.RemoveAll(row => row.Metadata.SequenceNr == metadata.SequenceNr);
+        _database.DeleteSnapshot(metadata);
         return Task.CompletedTask;
     }
 
     protected override Task DeleteAsync(string persistenceId, SnapshotSelectionCriteria criteria, CancellationToken cancellationToken)
     {
-        _database.Of(persistenceId).Snapshots.RemoveAll(row => Matches(row.Metadata, criteria));
+        _database.DeleteSnapshots(persistenceId, criteria);
         return Task.CompletedTask;
     }
-
-    private static bool Matches(SnapshotMetadata saved, SnapshotSelectionCriteria criteria) =>
-        saved.SequenceNr >= criteria.MinSequenceNr && saved.SequenceNr <= criteria.MaxSequenceNr
-        && saved.Timestamp >= (criteria.MinTimestamp ?? DateTime.MinValue) && saved.Timestamp <= criteria.MaxTimeStamp;
 }

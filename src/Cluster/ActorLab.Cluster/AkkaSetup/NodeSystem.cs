@@ -52,7 +52,7 @@ public static class NodeSystem
         foreach (var section in (string[])["akka.cluster.distributed-data.durable", "akka.cluster.sharding.distributed-data.durable"])
         {
             store = hocon.GetString($"{section}.store-actor-class", store);
-            if (store.Length == 0 || store.StartsWith("Akka.DistributedData.LightningDB.", StringComparison.Ordinal))
+            if (IsLmdb(store))
             {
                 pairs[$"{section}.store-actor-class"] = LabHocon.Quote($"{typeof(FileDurableStore)}, ActorLab.Cluster");
                 pairs[$"{section}.lmdb.dir"] = LabHocon.Quote(folder);
@@ -61,6 +61,10 @@ public static class NodeSystem
 
         return LabHocon.FromPairs(pairs).WithFallback(hocon);
     }
+
+    /// <summary>Whether a <c>store-actor-class</c> means LMDB, which is the default.</summary>
+    internal static bool IsLmdb(string store) =>
+        store.Length == 0 || store.StartsWith("Akka.DistributedData.LightningDB.", StringComparison.Ordinal);
 
     /// <summary>DotNetty shuts a node down when an outgoing TLS handshake fails, as it does when the peer is killed at that moment.</summary>
     private static Config WithTransport(Config hocon) => HasTls(hocon)

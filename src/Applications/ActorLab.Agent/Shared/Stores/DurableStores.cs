@@ -30,6 +30,12 @@ internal static class DurableStores
         if (!isLmdb)
         {
             hocon.Set("lmdb.write-behind-interval", "off");
+            hocon.Set($"lmdb.{FileDurableStore.BeginsEmpty}", false);
+        }
+        else if (section.GetBoolean($"lmdb.{FileDurableStore.BeginsEmpty}") && section.GetStringList("keys", []).Count > 0)
+        {
+            AgentEvent.Tell(AgentEventKind.Warning, "", "With port = 0, a node forgets its durable data when it restarts, because LMDB's "
+                + "folder is named after the port: set lmdb.dir to a name that does not end with ddata.");
         }
 
         return Props.Create(typeof(FileDurableStore), hocon.Result).WithDispatcher(own.Dispatcher).WithDeploy(Deploy.Local);

@@ -20,6 +20,9 @@ namespace ActorLab.Agent;
 /// </summary>
 internal sealed class FileDurableStore : UntypedActor, IWithTimers
 {
+    /// <summary>A key beside <c>dir</c>: whether each actor system begins without the data of those before it.</summary>
+    public const string BeginsEmpty = "actorlab-begins-empty";
+
     private const string Extension = ".entry";
 
     private static readonly ConditionalWeakTable<ActorSystem, object?> Crashed = [];
@@ -37,13 +40,32 @@ internal sealed class FileDurableStore : UntypedActor, IWithTimers
         const string interval = "lmdb.write-behind-interval";
         _serializer = Context.System.Serialization.FindSerializerForType(typeof(DurableDataEnvelope));
         _folder = Path.Combine(durable.GetString("lmdb.dir"), $"{Context.System.Name}-{Self.Path.Parent.Name}");
+        if (durable.GetBoolean($"lmdb.{BeginsEmpty}"))
+        {
+            _folder += $"-{Akka.Remote.AddressUidExtension.Uid(Context.System)}";
+        }
+
         var isOff = durable.GetString(interval, "off").ToLowerInvariant() is "off" or "false" or "no";
         _writeBehind = isOff ? TimeSpan.Zero : durable.GetTimeSpan(interval);
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    /// <summary>A spec imitates a crash by stopping the actors. The writes that are waiting must be lost all the same.</summary>
+    /// <summary>
+    /// Whether LMDB would not find its data after a restart. If its folder ends with "ddata", as the default one does, Akka adds the node's
+    /// port to the name, and port 0 is another one at each start.
+    /// </summary>
+    /// <param name="own">A program's own settings.</param>
+    /// <param name="lmdb">The path of a section <c>lmdb</c>. Sharding takes what it lacks from that of Distributed Data.</param>
+    public static bool IsLostAtRestart(Config own, string lmdb)
+    {
+        const string tcp = "akka.remote.dot-netty.tcp", usualName = "ddata";
+        var folder = own.GetString($"{lmdb}.dir", own.GetString("akka.cluster.distributed-data.durable.lmdb.dir", usualName));
+        return own.GetString($"{tcp}.port", "") == "0" && own.GetString($"{tcp}.public-port", "0") == "0"
+            && folder.EndsWith(usualName, StringComparison.Ordinal);
+    }
+
+    /// <summary>A spec imitates a crash by stopping the actors. Writes that are waiting, or come later, must be lost all the same.</summary>
     public static void LosePendingWrites(ActorSystem system) => Crashed.AddOrUpdate(system, null);
 
     protected override void OnReceive(object message)
@@ -53,6 +75,8 @@ internal sealed class FileDurableStore : UntypedActor, IWithTimers
             case LoadAll:
                 Sender.Tell(new LoadData(ReadAll()));
                 Sender.Tell(LoadAllCompleted.Instance);
+                break;
+            case Store when Crashed.TryGetValue(Context.System, out _):
                 break;
             case Store store when _writeBehind == TimeSpan.Zero:
                 WriteAndReply(store);

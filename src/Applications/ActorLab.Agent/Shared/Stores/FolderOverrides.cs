@@ -21,6 +21,10 @@ internal sealed class FolderOverrides(LabStores stores, bool isNode)
         foreach (var path in Usual.Keys.Union(durable))
         {
             hocon.Set($"{path}.dir", FolderFor(path, hocon.Own.GetString($"{path}.dir", "")));
+            if (path.EndsWith(".lmdb", StringComparison.Ordinal))
+            {
+                hocon.Set($"{path}.{FileDurableStore.BeginsEmpty}", FileDurableStore.IsLostAtRestart(hocon.Own, path));
+            }
         }
 
         if (!stores.IsOfTest && AssemblyFallback.Has("Akka.Persistence"))

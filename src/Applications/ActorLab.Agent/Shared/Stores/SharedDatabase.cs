@@ -7,7 +7,7 @@ namespace ActorLab.Agent;
 
 /// <summary>
 /// What all nodes store, in a browser or in a multi-node spec. It outlives them, and no partition cuts a node off from it.
-/// The methods for events are thread-safe, because the nodes of a spec have threads.
+/// The methods for events and snapshots are thread-safe, because the nodes of a spec have threads.
 /// </summary>
 internal sealed class SharedDatabase
 {
@@ -95,6 +95,39 @@ internal sealed class SharedDatabase
             events.RemoveAll(row => row.Number <= through);
         }
     }
+
+    /// <returns>The newest that matches; null if there is none.</returns>
+    public SelectedSnapshot? ReadSnapshot(ActorSystem system, string persistenceId, SnapshotSelectionCriteria criteria)
+    {
+        lock (_actors)
+        {
+            var newest = Of(persistenceId).Snapshots.FindLast(row => Matches(row.Metadata, criteria));
+            return newest is null ? null : new SelectedSnapshot(newest.Metadata, newest.Value.Read(system));
+        }
+    }
+
+    public void AddSnapshot(ActorSystem system, SnapshotMetadata metadata, object snapshot)
+    {
+        lock (_actors)
+        {
+            Of(metadata.PersistenceId).Snapshots.Add(new StoredSnapshot(metadata, StoredValue.Of(system, snapshot)));
+        }
+    }
+
+    public void DeleteSnapshot(SnapshotMetadata metadata) =>
+        DeleteSnapshots(metadata.PersistenceId, new(metadata.SequenceNr, DateTime.MaxValue, metadata.SequenceNr));
+
+    public void DeleteSnapshots(string persistenceId, SnapshotSelectionCriteria criteria)
+    {
+        lock (_actors)
+        {
+            Of(persistenceId).Snapshots.RemoveAll(row => Matches(row.Metadata, criteria));
+        }
+    }
+
+    private static bool Matches(SnapshotMetadata saved, SnapshotSelectionCriteria criteria) =>
+        saved.SequenceNr >= criteria.MinSequenceNr && saved.SequenceNr <= criteria.MaxSequenceNr
+        && saved.Timestamp >= (criteria.MinTimestamp ?? DateTime.MinValue) && saved.Timestamp <= criteria.MaxTimeStamp;
 }
 
 /// <summary>The rows of one persistence id, the oldest first.</summary>
