@@ -20,6 +20,7 @@ internal sealed partial record AppBuild
     public static async Task<string> ForDescription(
         string project, string shown, string? compiler, Action<string> progress, CancellationToken stopped)
     {
+        using var turn = await BuildTurn.Take(Builds, BuildLimit, progress, stopped).ConfigureAwait(false);
         var built = await Compile(project, shown, description: "", compilesAll: false, compiler, progress, stopped).ConfigureAwait(false);
         return RequireProgram(built.Library);
     }

@@ -83,8 +83,11 @@ internal sealed partial record AppBuild(string Library, bool IsDescription)
         var source = extension == ".cs" ? Read(file) : "";
         var isDescription = source.Contains(nameof(ClusterApp), StringComparison.Ordinal) || (isTest && extension == ".cs");
         var recipe = $"{isDescription} {AgentLibrary} {typeof(ClusterApp).Module.ModuleVersionId} {Environment.Version}";
+        var library = new BuildMemory(file, recipe, Builds).Recall();
+        using var turn = library is null ? await BuildTurn.Take(Builds, BuildLimit, progress, stopped).ConfigureAwait(false) : null;
         var memory = new BuildMemory(file, recipe, Builds);
-        if (memory.Recall() is { } library)
+        library ??= memory.Recall(); // another lab may have built it meanwhile
+        if (library is not null)
         {
             progress($"{path} is unchanged since its last build");
         }
