@@ -1,9 +1,15 @@
+#if !CLUSTER
 using ActorLab.Agent;
+#endif
 using ActorLab.Core;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
 
+#if CLUSTER
+namespace ActorLab.Cluster.Inspection;
+#else
 namespace ActorLab.Applications;
+#endif
 
 /// <summary>Something that Akka reads without complaint, but hardly as it was meant.</summary>
 /// <param name="Line">In the reader's text.</param>
@@ -28,6 +34,7 @@ internal sealed class HoconOutline
     private readonly List<Substitution> _substitutions = [];
     private readonly bool _mayInclude;
     private int _expansions;
+    private (int Letters, int Line) _counted = (0, 1);
 
     /// <exception cref="Console.BadInput">Akka cannot read it.</exception>
     public HoconOutline(string text, bool mayInclude = false)
@@ -55,13 +62,31 @@ internal sealed class HoconOutline
         _substitutions.ForEach(substitution => Expand(substitution, 0));
     }
 
-    public bool HasIncludes { get; private set; }
+    /// <summary>The files that it includes, as it names them.</summary>
+    public List<string> Includes { get; } = [];
 
     public List<HoconHint> Hints { get; } = [];
 
     private int Position => AkkaInternals.HoconPosition.Get<int>(_tokens);
 
-    private int Line => HoconText.LineAt(_text, Position);
+    private int Line
+    {
+        get
+        {
+            // The tokenizer only moves on, so no letter is counted twice.
+            var end = Math.Max(_counted.Letters, Math.Min(Position, _text.Length - 1));
+            _counted = (end, _counted.Line + _text.AsSpan(_counted.Letters..end).Count('\n'));
+            return _counted.Line;
+        }
+    }
+
+    /// <summary>Refuses a text that Akka cannot read, or would read in silence as something else, such as one with an open brace.</summary>
+    /// <exception cref="Console.BadInput">It names the line.</exception>
+    public static HoconOutline WithoutSlips(string text)
+    {
+        var outline = new HoconOutline($"{text}\n", mayInclude: true);
+        return outline.Hints is [var slip, ..] ? throw HoconText.Mistake(slip.Line, slip.Clause) : outline;
+    }
 
     /// <summary>Whether a path is this section, or lies in it.</summary>
     public static bool IsIn(string path, string section) =>
@@ -141,7 +166,7 @@ internal sealed class HoconOutline
             if (token.Type == TokenType.Include)
             {
                 Require(_mayInclude, "these settings cannot include a file, so paste its text here");
-                HasIncludes = true;
+                Includes.Add(token.Value);
             }
             else if (token.Type == TokenType.Key)
             {

@@ -1,6 +1,10 @@
 using ActorLab.Console;
 
+#if CLUSTER
+namespace ActorLab.Cluster.Inspection;
+#else
 namespace ActorLab.Applications;
+#endif
 
 /// <summary>Finds the HOCON in what people paste.</summary>
 internal static class HoconText

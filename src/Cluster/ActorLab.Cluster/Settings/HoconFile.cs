@@ -1,3 +1,4 @@
+using ActorLab.Cluster.Inspection;
 using ActorLab.Console;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
@@ -19,15 +20,35 @@ internal static class HoconFile
         var includes = 0;
         try
         {
-            return ConfigurationFactory.ParseString(TextFile.Read(path, MostBytes), Include);
+            return ConfigurationFactory.ParseString(TextOf(path), Include);
         }
         catch (Exception e)
         {
             throw new NodeRefusal($"The HOCON file {path} cannot be read: {e.Message}", e);
         }
 
-        HoconRoot Include(string name) => ++includes <= MostIncludes
-            ? Parser.Parse(TextFile.Read(Path.Combine(Path.GetDirectoryName(Path.GetFullPath(path))!, name), MostBytes), Include)
-            : throw new FormatException($"{name} includes itself, or there are more than {MostIncludes} includes.");
+        HoconRoot Include(string name)
+        {
+            if (++includes > MostIncludes)
+            {
+                throw new FormatException($"{name} includes itself, or there are more than {MostIncludes} includes.");
+            }
+
+            try
+            {
+                return Parser.Parse(TextOf(Path.Combine(Path.GetDirectoryName(Path.GetFullPath(path))!, name)), Include);
+            }
+            catch (BadInput mistake)
+            {
+                throw new FormatException($"{name}: {mistake.Message}", mistake);
+            }
+        }
+    }
+
+    private static string TextOf(string path)
+    {
+        var text = TextFile.Read(path, MostBytes);
+        HoconOutline.WithoutSlips(text);
+        return text;
     }
 }

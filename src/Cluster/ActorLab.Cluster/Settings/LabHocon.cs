@@ -1,4 +1,5 @@
 using System.Collections;
+using ActorLab.Cluster.Inspection;
 using ActorLab.Console;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
@@ -48,6 +49,11 @@ public static class LabHocon
         {
             try
             {
+                if (value.AsSpan().ContainsAny("{}[\""))
+                {
+                    HoconOutline.WithoutSlips($"{key} = {value}");
+                }
+
                 config = ConfigurationFactory.ParseString($"{key} = {value}").WithFallback(config);
             }
             catch (Exception e)
