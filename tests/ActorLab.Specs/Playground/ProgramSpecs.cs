@@ -17,6 +17,10 @@ public sealed class ProgramSpecs
     public Task A_Main_that_blocks_and_a_host_with_Akkas_modules_run_as_they_are() => Play("blocking-main", "hosted-modules");
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "CI")]
+    public Task Unstable_shard_ids_and_a_forgotten_reply_are_not_green() => Play("hash-code-shards", "forgotten-reply");
+
+    [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
     public Task Each_program_does_what_it_would_do_as_a_process() =>
         Play([.. new DirectoryInfo(ProgramsFolder).GetDirectories().Select(folder => folder.Name).Order()]);

@@ -21,6 +21,19 @@ public sealed class VerdictSpecs : IDisposable
     [Trait("Tier", "Weekly")]
     public Task Real_processes_differ_in_the_same_hash_codes() => RequireOwnHashes("test", "--recovery=10s");
 
+    [Theory]
+    [Trait("Tier", "Weekly")]
+    [InlineData("simulate", "hash-code", 1)]
+    [InlineData("test", "hash-code", 1)]
+    [InlineData("simulate", "stable", 0)]
+    [InlineData("simulate", "needs-message", 0)]
+    public async Task Shard_ids_that_differ_between_nodes_fail_before_any_entity_starts(string command, string way, int exit)
+    {
+        var output = await _here.Lab(
+            exit, command, "--app", App, "--arg=shards", $"--arg={way}", "--faults=none", "--time=2s", "--shrink-time=0");
+        Assert.Equal(exit == 1, output.Contains("Shard Ids Agree: The region tills puts the entity", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_program_whose_Asks_time_out_is_undecided_under_the_default_faults() =>
         Assert.Matches(Unanswered, await _here.Lab(3, "simulate", "--app", App, "--arg=times-out"));

@@ -42,14 +42,19 @@ internal static class AppRuns
     }
 
     /// <summary>
-    /// Adds what the program's own requests show, takes what a missing server explains out of the verdict, and names the builds in a failed
-    /// upgrade.
+    /// Adds what the shard ids and the program's own requests show, takes what a missing server explains out of the verdict, and names the
+    /// builds in a failed upgrade.
     /// </summary>
     public static RunResult Explained(DeployedNodes nodes, RunResult result)
     {
         var request = nodes.Application.Request;
+        if (nodes.Reports.Judges.ShardIdFailure is { } disagreement)
+        {
+            // The earliest failure names a run. This one follows an entity that was seen twice, and precedes the silence that it explains.
+            result = result.With([disagreement with { At = result.HealedAt }]);
+        }
+
         result = UnansweredAsks.Apply(result, nodes.Reports.Judges.Requests, nodes.Recovery);
-        result = CirclingMessages.Suspect(result, nodes.Reports.Judges.HasEntities);
         return MissingServers.Apply(result with { Findings = [.. result.Findings.Select(WithBuilds)] }, nodes.ServersOutside);
 
         RunFinding WithBuilds(RunFinding finding) => finding.Verdict == RunVerdict.Broken && request.UpgradeFrom is { } older

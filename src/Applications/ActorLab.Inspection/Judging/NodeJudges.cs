@@ -28,6 +28,7 @@ internal sealed class NodeJudges
 
     private readonly Lock _gate = new();
     private readonly MemberViews _views = new();
+    private readonly ShardIdJudge _shardIds = new();
     private readonly AkkaGaps _gaps;
     private readonly SingleInstanceJudge _instances;
     private readonly Dictionary<string, RunFinding> _broken = [];
@@ -54,8 +55,8 @@ internal sealed class NodeJudges
     /// <inheritdoc cref="SingleInstanceJudge.Caveat"/>
     public string? InstanceCaveat => Locked(() => _instances.Caveat);
 
-    /// <inheritdoc cref="SingleInstanceJudge.HasEntities"/>
-    public bool HasEntities => Locked(() => _instances.HasEntities);
+    /// <summary>It is not part of <see cref="JudgeCluster"/>, so a run goes on and can show what the mistake leads to.</summary>
+    public RunFinding? ShardIdFailure => Locked(() => _shardIds.Failure);
 
     /// <summary>The longest <see cref="ClusterSettingsReport.LongestWait"/> of any node so far.</summary>
     public TimeSpan LongestWait => Locked(() => _views.All.Max(view => view.Settings?.LongestWait) ?? TimeSpan.Zero);
@@ -86,6 +87,10 @@ internal sealed class NodeJudges
             {
                 Requests.Hear(host, AskReport.Of(told));
             }
+            else if (told.Kind == AgentEventKind.Sharded)
+            {
+                _shardIds.Hear(host, told);
+            }
         }
     }
 
@@ -99,6 +104,7 @@ internal sealed class NodeJudges
         {
             _views.Ended(host, at);
             _instances.Ended(host);
+            _shardIds.Ended(host);
         }
     }
 

@@ -43,9 +43,6 @@ internal sealed class SingleInstanceJudge
         ? "Actors ran twice after a node was downed during a pause. No resolver can prevent that, so it does not count."
         : Excused.FirstOrDefault(overlap => overlap.Symptom is not null)?.Cause;
 
-    /// <summary>Whether any sharded entity has started.</summary>
-    public bool HasEntities { get; private set; }
-
     /// <summary>Events of one node come in order; those of different nodes need not.</summary>
     public void Hear(string node, AgentEvent told)
     {
@@ -67,7 +64,6 @@ internal sealed class SingleInstanceJudge
             case AgentEventKind.Started:
                 (_stays.GetValueOrDefault(told.Subject) ?? (_stays[told.Subject] = [])).Add(new Stay(life, told.At, told.Home()));
                 _starts++;
-                HasEntities |= told.Subject.StartsWith(Reported.Entity, StringComparison.Ordinal);
                 break;
             case AgentEventKind.Stopped:
                 // The oldest, because an actor's successor on the same node may be reported first.

@@ -78,7 +78,11 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
     public LiveVerdict[] Verdicts(long now)
     {
         var instances = judges.JudgeInstances();
-        LiveVerdict[] ofOwnRequests = judges.Requests.Verdict() is { } silence ? [silence] : [];
+        LiveVerdict?[] onlyIfWrong =
+        [
+            judges.ShardIdFailure is { } failure ? new(failure.Name, ShardIdJudge.Claim, failure.Verdict, now, failure.Sentence) : null,
+            judges.Requests.Verdict(),
+        ];
         return
         [
             new(instances.Name, SingleInstanceJudge.Claim, instances.Verdict, instances.At ?? now, instances.Sentence)
@@ -88,7 +92,7 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
             _writes.Verdict(now),
             _cluster.Verdict,
             _outages.Verdict(now),
-            .. ofOwnRequests,
+            .. onlyIfWrong.OfType<LiveVerdict>(),
         ];
     }
 }

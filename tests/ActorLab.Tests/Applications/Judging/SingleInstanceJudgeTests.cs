@@ -19,15 +19,6 @@ public sealed class SingleInstanceJudgeTests
     }
 
     [Fact]
-    public void It_knows_whether_an_entity_has_started()
-    {
-        Runs("n1", 0, 5);
-        Assert.False(_judge.HasEntities);
-        Runs("n2", 0, 5, starts: 1, stops: 2);
-        Assert.True(_judge.HasEntities);
-    }
-
-    [Fact]
     public void Two_running_nodes_with_one_entity_are_broken_from_the_second_start()
     {
         Runs("n1", 0, 10, starts: 1);

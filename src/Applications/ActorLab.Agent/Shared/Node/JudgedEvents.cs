@@ -43,6 +43,7 @@ internal static class JudgedEvents
         {
             case ActorStarted started:
                 TellIfUnique(AgentEventKind.Started, started.Subject);
+                ShardSamples.TellIfRegion(started.Subject);
                 break;
             case ActorStopped stopped:
                 TellIfUnique(AgentEventKind.Stopped, stopped.Subject);
