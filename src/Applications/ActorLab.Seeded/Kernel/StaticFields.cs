@@ -213,9 +213,9 @@ internal sealed unsafe class StaticFields
             }
 
             Runner = null;
-            if (HookSwitch.IsOn && !OperatingSystem.IsBrowser()) // a browser has no world, and no other thread to wake
+            if (HookSwitch.IsOn && World.Current is { } world) // the page's event loop has no world, and no other thread to wake
             {
-                World.Current.Signal(this);
+                world.Signal(this);
             }
         }
     }
