@@ -120,6 +120,51 @@ public sealed class GoalTests
     }
 
     [Fact]
+    public void Refusals_of_stale_requests_are_no_split_vote()
+    {
+        Start("raft", step: 6);
+        Send("run");
+        Move("model take \"n2/server: timer election; n2/server: timer election; n2/server: timer election\"");
+        foreach (var term in new[] { 3, 2, 1 })
+        {
+            Assert.Equal("goal", Move($"model take \"n3/server receives RequestVote * Term = {term}, LastLogIndex\"").Text("phase"));
+        }
+    }
+
+    [Theory]
+    [InlineData("n1; n2", "seen")]
+    [InlineData("n2; n1", "seen")]
+    [InlineData("n1; n3", "goal")]
+    [InlineData("n2; n3", "goal")]
+    public void Sequences_of_got_and_also_are_matched_each_by_itself(string receivers, string phase)
+    {
+        Pose(WithConditions("got: n1/acceptor gets Accept\nalso: acceptor gets Accept\nunless: from its proposer\nalso: n2/acceptor gets"));
+        var phases = receivers.Split("; ").Select(node => Move($"model deliver \"to {node}\"").Text("phase")).ToList();
+        Assert.Equal(["goal", phase], phases);
+    }
+
+    [Fact]
+    public void A_line_that_matches_unless_does_not_count()
+    {
+        Pose(WithConditions("got: gets Accept\nunless: n3/acceptor"));
+        Assert.Equal("goal", Move("model deliver \"to n3\"").Text("phase"));
+        Assert.Equal("seen", Move("model deliver \"to n1\"").Text("phase"));
+        Assert.Contains("directly after", Start("pacelc", WithConditions("unless: n3")).Text("error"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void At_the_console_only_the_steps_count_that_the_stage_offers()
+    {
+        Pose(WithConditions("allow: n1/acceptor gets\nbutton: B = model deliver \"to n2\"\ngot: gets Accept\ngot: gets Accept"));
+        Assert.Equal("goal", Move("model offers").Text("phase"));
+        Assert.Equal("goal", Move("model offers").Text("phase"));
+        Assert.Contains("A goal is open", Move("model open paxos").Text("error"), StringComparison.Ordinal);
+        Assert.Contains("Nothing that can happen", Move("model take \"n3/acceptor gets\"").Text("error"), StringComparison.Ordinal);
+        Assert.Equal("goal", Move("model deliver").Text("phase"));
+        Assert.Equal("seen", Move("model deliver \"to n2\"").Text("phase"));
+    }
+
+    [Fact]
     public void Parameters_beside_those_of_the_mutant_are_refused()
     {
         Start("pacelc", ChosenTwice.Replace("--set", "--as-caught --set", StringComparison.Ordinal));
@@ -164,17 +209,20 @@ public sealed class GoalTests
         Assert.Null(Send("undo")["goal"]!.TextOrNull("deadEnd"));
     }
 
+    private static string WithConditions(string lines) =>
+        ChosenTwice.ReplaceLineEndings("\n").Replace("check: model show\nsee: Consistency is broken", lines, StringComparison.Ordinal);
+
     private void Pose(string text)
     {
         Start("pacelc", text);
         Assert.Equal("goal", Send("run").Text("phase"));
     }
 
-    private void Start(string name, string? text = null, int step = 1)
+    private JsonNode Start(string name, string? text = null, int step = 1)
     {
         var source = BuiltSite.Json($"lessons/{name}.json")["source"]!;
         source["text"] = text ?? source.Text("text");
-        _page.Ask("lesson", ("command", "start"), ("source", source), ("step", step));
+        return _page.Ask("lesson", ("command", "start"), ("source", source), ("step", step));
     }
 
     private JsonNode Send(string command) => _page.Ask("lesson", ("command", command));

@@ -41,7 +41,7 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
         pace: 200ms
         do: partition isolate n2,n3
         got: partition isolate
-        got: partition isolate
+        got: partition isolate * --add
         why: You cut them off.
         """;
 
@@ -107,6 +107,7 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
         await Says(lab, "lesson next", "Goal: Get v2 chosen.");
         await Says(lab, "lesson move \"model deliver 'Accept from n1'\"", "out of reach");
         await Says(lab, "lesson undo", "Not yet");
+        await Says(lab, "model take \"n1 crashes\"", "Nothing that can happen now matches", exit: 1);
         await Says(lab, "lesson hint", "A move that leads there: model move");
         await Says(lab, "model deliver \"Accept from n2\"", "v2");
         await Says(lab, "lesson move", "You have reached the goal.");

@@ -72,6 +72,26 @@ public sealed class ProgramLessonSpecs
         Assert.Empty(site.Errors);
     }
 
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task The_outbox_has_withstood_an_attack_only_once_it_was_attacked()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#lesson/retries/3");
+        await Press(page, "Show me");
+        await GoOn(page, "Nothing will ever send that message again");
+
+        await Click(page, "Ship", "Deliver it");
+        await page.Shows(Actor("warehouse"), "shipped [1]");
+        await Press(page, "Undo");
+        await Click(page, "Ship", "Lose it");
+        await Press(page, "Crash the shop");
+        await Press(page, "Wait 5 seconds");
+        await Click(page, "Ship", "Deliver it");
+        await page.Shows(Reached, "It cannot be done");
+        Assert.Empty(site.Errors);
+    }
+
     private static string Actor(string name) => $".lesson-program .actor:has([data-part={name}])";
 
     private static async Task Press(IPage page, string button)

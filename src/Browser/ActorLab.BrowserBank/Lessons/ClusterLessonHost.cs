@@ -41,6 +41,8 @@ internal sealed class ClusterLessonHost : BrowserLessonHost
 
     public override Reel Reel { get; } = new();
 
+    public ClusterMoment Moment => _run.Now;
+
     /// <summary>Whether a lesson needs this engine, which has Akka and lacks the checker.</summary>
     public static bool Takes(LessonPlan plan) => plan.Run is [ClusterSetup.Name or BankSetup.Replicator, ..]
         && !plan.Commands.Any(command => command.IsForModel || command.IsForLab);

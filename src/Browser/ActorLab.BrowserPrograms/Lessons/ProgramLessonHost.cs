@@ -46,7 +46,7 @@ internal sealed class ProgramLessonHost(JsonNode source, Action<string> report) 
 
     private ProgramCamera Camera => field ??= new(Reel, _files);
 
-    private ProgramPosition Position => _position ?? throw new CommandFailed("No program is open: begin with program open.");
+    public ProgramPosition Position => _position ?? throw new CommandFailed("No program is open: begin with program open.");
 
     private Palette OwnPalette => field ??= new(ProgramCourse.Name, "Open, change and read the program of a lesson.",
     [

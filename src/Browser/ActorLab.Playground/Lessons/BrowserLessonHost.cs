@@ -18,6 +18,10 @@ internal abstract class BrowserLessonHost(Action<string> report) : ILessonHost, 
 
     public abstract Action? Bookmark(LessonStep step);
 
+    public virtual void Confine(LessonState? state)
+    {
+    }
+
     public virtual GoalOutlook? Ponder(LessonState state) => null;
 
     public Task<IReadOnlyList<Output>> Run(string line, CancellationToken stopped)

@@ -31,7 +31,7 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
 
     public static string LineOf(string move) => $"model move {Quoted(move)}";
 
-    /// <summary>The console knows no backslash, so an apostrophe stands in double quotes.</summary>
+    /// <summary>A backslash escapes nothing within single quotes, so an apostrophe stands in double quotes.</summary>
     public static string Quoted(string word) => $"'{word.Replace("'", "'\"'\"'", StringComparison.Ordinal)}'";
 
     public static bool IsTorn(StoryStep step) => step.Torn is not null || step.Boots.Any(boot => boot.Torn is not null);
@@ -53,16 +53,16 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
         return AskChecker(state) ?? Search(state);
     }
 
-    private GoalOutlook DeadEnd(string reason) =>
-        new(null, _goal.IsRetry ? "This way does not put the new rule to the test." : $"The goal is out of reach from here. {reason}");
-
-    private IEnumerable<Offer> Allowed(Map<string, string> values)
+    public IEnumerable<Offer> Allowed(Map<string, string> values)
     {
         var offers = _goal.Allowed.IsEmpty ? Run.Offers : Run.Offers.Zip(ModelWords.OfOffers(Run))
             .Where(pair => _goal.Allowed.Any(pattern => LinePattern.Match(pattern, pair.Second, values) is not null))
             .Select(pair => pair.First);
         return offers.Where(offer => OffersTornTurns || !IsTorn(offer.Step.Value));
     }
+
+    private GoalOutlook DeadEnd(string reason) =>
+        new(null, _goal.IsRetry ? "This way does not put the new rule to the test." : $"The goal is out of reach from here. {reason}");
 
     /// <returns>Null unless the goal is that a safety property breaks, and the checker has found a way or has seen every state.</returns>
     private GoalOutlook? AskChecker(LessonState state)
@@ -108,13 +108,13 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
                 }
 
                 back();
-                var got = _goal.GotAfter(state.Attempt!.Got, [.. way.SelectMany(walk.Step)], state.Values);
-                if (!way.IsEmpty && got == _goal.Got.Count && Holds(state.Values))
+                var awaited = LessonGoal.AwaitedAfter(state.Attempt!.AwaitedOf(_goal), [.. way.SelectMany(walk.Step)], state.Values);
+                if (!way.IsEmpty && awaited.IsEmpty && Holds(state.Values))
                 {
                     return new GoalOutlook(LineOf(way[0]));
                 }
 
-                foreach (var offer in Allowed(state.Values).Where(offer => seen.Add(KeyOf(offer, got))))
+                foreach (var offer in Allowed(state.Values).Where(offer => seen.Add(KeyOf(offer, awaited))))
                 {
                     ways.Enqueue(way.Add(offer.Move));
                 }
@@ -131,8 +131,9 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
     }
 
     /// <summary>Two steps to the same state are tried once, unless the goal is about what they say.</summary>
-    private string KeyOf(Offer offer, int got) =>
-        $"{got} {(got < _goal.Got.Count || offer.World is null ? offer.Move : "")} {string.Join(',', offer.World ?? [])}";
+    private static string KeyOf(Offer offer, Seq<Seq<AwaitedLine>> awaited) =>
+        string.Join('\n', awaited.SelectMany(lines => lines).Select(line => line.Pattern))
+        + $" {(!awaited.IsEmpty || offer.World is null ? offer.Move : "")} {string.Join(',', offer.World ?? [])}";
 
     private bool Holds(Map<string, string> values)
     {

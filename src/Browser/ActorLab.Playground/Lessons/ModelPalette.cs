@@ -13,6 +13,9 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
     /// <summary>Null unless a history was begun after the last run.</summary>
     private HistoryOrder? _order;
 
+    /// <summary>Whether the command that runs is a reader's move towards a goal.</summary>
+    private bool _isConfined;
+
     public Reel Reel { get; } = new();
 
     public Palette Palette => field ??= new(LessonCommand.ModelPalette, ModelSyntax.Summary,
@@ -33,9 +36,9 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
         With(ModelSyntax.Order, (c, _) => Judge(c)),
     ]);
 
-    private ModelWalk Walk => _walk ?? throw new CommandFailed("No run is open: model open begins one.");
+    public ModelWalk Walk => _walk ?? throw new CommandFailed("No run is open: model open begins one.");
 
-    private HistoryOrder Order => _order ?? throw new CommandFailed("No history is open: model history begins one.");
+    public HistoryOrder Order => _order ?? throw new CommandFailed("No history is open: model history begins one.");
 
     public bool Introduce(LessonStep step)
     {
@@ -71,6 +74,16 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
                 _goal = state.Attempt!.Moves.IsEmpty ? Reel.Unfilmed(() => Solve(state)) : _goal;
                 walk.Camera.Pose(_goal!.Offered(state.Values), note: _goal.IsAtStart ? "" : null);
             }
+        }
+    }
+
+    public void Confine(LessonState? state)
+    {
+        lock (_gate)
+        {
+            _isConfined = state is { Step.IsForModel: true };
+            var goal = _isConfined && ReferenceEquals(_goal?.Step, state!.Step) ? _goal : null;
+            _walk?.Allowed = goal is null ? null : () => goal.Allowed(state!.Values);
         }
     }
 
@@ -213,6 +226,11 @@ internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonSta
         {
             lock (_gate)
             {
+                if (_isConfined && (syntax == ModelSyntax.Open || syntax == ModelSyntax.Back || syntax == ModelSyntax.History))
+                {
+                    throw new CommandFailed("A goal is open in this run: lesson undo takes a move back, and lesson skip leaves the goal.");
+                }
+
                 handle(c, progress =>
                 {
                     stopped.ThrowIfCancellationRequested();

@@ -32,6 +32,11 @@ internal sealed class ModelWalk
 
     public SteeredRun Run => _run;
 
+    /// <summary>Gives the steps that a reader may take now; null unless a goal confines them.</summary>
+    public Func<IEnumerable<Offer>>? Allowed { get; set; }
+
+    private IEnumerable<Offer> Possible => Allowed?.Invoke() ?? _run.Offers;
+
     /// <summary>Takes a move, and then the messages within nodes if those are quick.</summary>
     /// <returns>The turns, in words.</returns>
     public List<string> Step(string move)
@@ -72,6 +77,7 @@ internal sealed class ModelWalk
         var answer = new Question(_run.Checker, _run.Moves, progress).CanItBreak();
         foreach (var move in answer.Way)
         {
+            RequireAllowed(move);
             _run.Take(move);
             Tell(WordsOfLastStep(), c);
             Camera.Shoot();
@@ -116,13 +122,23 @@ internal sealed class ModelWalk
     /// <summary>Faults come after the other steps, and crashes within a turn last.</summary>
     private List<(Offer Offer, string Text)> Offers() =>
     [
-        .. _run.Offers.Zip(ModelWords.OfOffers(_run)).OrderBy(pair => pair.First.Step.Value switch
-        {
-            var step when ModelGoal.IsTorn(step) => 2,
-            { Kind: StepKind.Drop or StepKind.Duplicate or StepKind.Crash } => 1,
-            _ => 0,
-        }),
+        .. _run.Offers.Zip(ModelWords.OfOffers(_run)).IntersectBy(Possible.Select(offer => offer.Move), pair => pair.First.Move)
+            .OrderBy(pair => pair.First.Step.Value switch
+            {
+                var step when ModelGoal.IsTorn(step) => 2,
+                { Kind: StepKind.Drop or StepKind.Duplicate or StepKind.Crash } => 1,
+                _ => 0,
+            }),
     ];
+
+    /// <summary>The run itself refuses a move that cannot happen at all.</summary>
+    private void RequireAllowed(string move)
+    {
+        if (Allowed is not null && _run.Offers.Except(Allowed()).Any(offer => offer.Move == move))
+        {
+            throw new CommandFailed("This goal does not allow that step: model offers lists those that it does.");
+        }
+    }
 
     private Offer Find(string pattern, CommandContext c)
     {
@@ -143,6 +159,7 @@ internal sealed class ModelWalk
         var from = _run.Now.Number;
         foreach (var move in moves)
         {
+            RequireAllowed(move);
             Tell(Step(move), c);
             if (!ModelSyntax.IsAtOnce(c))
             {
@@ -175,7 +192,7 @@ internal sealed class ModelWalk
         var until = ModelSyntax.PatternsIn(c, "until");
         for (var count = 0; count < MaxMessagesAtOnce; count++)
         {
-            var wanted = _run.Offers.Where(offer => kinds.Contains(offer.Step.Value.Kind) && IsMeant(offer.Step.Value, c));
+            var wanted = Possible.Where(offer => kinds.Contains(offer.Step.Value.Kind) && IsMeant(offer.Step.Value, c));
             if (wanted.MinBy(offer => SentAt(offer.Step.Value)) is not { } oldest)
             {
                 yield break;

@@ -25,6 +25,8 @@ internal sealed class SimulatedConsole
 
     public PaletteSet Palettes => _run.Palettes;
 
+    public Moment Moment => _run.Now;
+
     private TimeSpan Now => TimeSpan.FromMicroseconds(_run.Now.Scene.Time);
 
     public PaletteSet PalettesFor(string line) => ControlsTime(line) ? TimeCommands : Palettes;

@@ -32,6 +32,10 @@ internal sealed class SimulatedLessonHost : BrowserLessonHost
 
     public override Reel Reel => _model.Reel;
 
+    public ModelPalette Model => _model;
+
+    public SimulatedConsole Nodes => _console.Value;
+
     public override bool Introduce(LessonStep step)
     {
         switch (step.Commands[0])
@@ -59,6 +63,8 @@ internal sealed class SimulatedLessonHost : BrowserLessonHost
     }
 
     public override Action? Bookmark(LessonStep step) => step.IsForModel ? _model.Bookmark(step) : _console.Value.Bookmark();
+
+    public override void Confine(LessonState? state) => _model.Confine(state);
 
     public override GoalOutlook? Ponder(LessonState state) => _model.Ponder(state);
 

@@ -13,6 +13,9 @@ internal interface ILessonStage
     /// <summary>Adds a shot of the present moment, with what the reader can do there towards the step's goal.</summary>
     void Pose(LessonState state);
 
+    /// <summary>Until it is called with null, the checker keeps to its run, and to the steps that this state's goal allows.</summary>
+    void Confine(LessonState? state);
+
     /// <returns>What brings the step's run back to the present moment; null if it cannot go back.</returns>
     Action? Bookmark(LessonStep step);
 

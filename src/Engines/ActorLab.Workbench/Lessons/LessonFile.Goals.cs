@@ -7,7 +7,8 @@ internal sealed partial class LessonFile
 {
     private const int MaxButtons = 8;
 
-    private static readonly string[] GoalKeys = ["goal", "again", "hint", "button", "allow", "got", "pace", "check", "spoils"];
+    private static readonly string[] GoalKeys =
+        ["goal", "again", "hint", "button", "allow", "got", "also", "unless", "pace", "check", "spoils"];
 
     /// <returns>The line that states the step's goal; null if it has none.</returns>
     private Entry? GoalLineIn(List<Entry> entries)
@@ -33,7 +34,7 @@ internal sealed partial class LessonFile
         var setUp = commands.Count(entry => entry.Line < goal.Line);
         var checks = commands.Count(entry => entry.Key == "check");
         var buttons = entries.FindAll(entry => entry.Key == "button");
-        Seq<string> got = [.. entries.Where(entry => entry.Key == "got").Select(entry => entry.Value)];
+        var got = SequencesIn(entries);
         Require(entries.TrueForAll(entry => entry.Key != "predict"), goal, "A step has a goal or a prediction, not both.");
         Require(commands.Count > setUp + checks, goal, "This goal has no solution: add do: after it.");
         Require(checks + got.Count > 0, goal, "Nothing says when this goal is reached: add check: or got:.");
@@ -50,6 +51,30 @@ internal sealed partial class LessonFile
             Got = got,
             Pace = Single(entries, "pace") is { } pace ? DurationOf(pace) : plain.Pace,
         };
+    }
+
+    /// <summary>A <c>got</c> continues the sequence before it, and an <c>also</c> begins another.</summary>
+    private Seq<Seq<AwaitedLine>> SequencesIn(List<Entry> entries)
+    {
+        var sequences = new List<Seq<AwaitedLine>>();
+        foreach (var (place, entry) in entries.Index().Where(pair => pair.Item.Key is "got" or "also" or "unless"))
+        {
+            if (entry.Key == "unless")
+            {
+                Require(entries[place - 1].Key is "got" or "also", entry, "Write unless: once, directly after its got: or also:.");
+                continue;
+            }
+
+            if (entry.Key == "also" || sequences.Count == 0)
+            {
+                sequences.Add([]);
+            }
+
+            var unless = entries.ElementAtOrDefault(place + 1) is { Key: "unless" } next ? next.Value : null;
+            sequences[^1] = sequences[^1].Add(new AwaitedLine(entry.Value, unless));
+        }
+
+        return [.. sequences];
     }
 
     private GoalButton ButtonOf(Entry entry)

@@ -22,33 +22,47 @@ internal sealed record LessonGoal(string Text, int SetUpCount, int CheckCount)
     public Seq<GoalButton> Buttons { get; init; }
 
     /// <summary>
-    /// What the stage offers. In the checker these are patterns for its steps, and none means all. On nodes they are the first words of
-    /// commands.
+    /// In the checker: patterns for the steps that the reader may take besides the buttons, and none means all. On nodes: the first words
+    /// of the commands that the stage offers.
     /// </summary>
     public Seq<string> Allowed { get; init; }
 
     /// <summary>Commands after which it is out of reach. No checker can tell that on nodes.</summary>
     public Seq<string> Spoilers { get; init; }
 
-    /// <summary>Patterns that the output of the reader's moves must match, in this order.</summary>
-    public Seq<string> Got { get; init; }
+    /// <summary>Sequences of patterns. The output of the reader's moves must match each sequence, in its order.</summary>
+    public Seq<Seq<AwaitedLine>> Got { get; init; }
 
     /// <summary>How long nodes run after each move, unless the goal is reached earlier.</summary>
     public TimeSpan Pace { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <returns>How many patterns of <see cref="Got"/> are matched after these further lines.</returns>
-    public int GotAfter(int matched, IEnumerable<string> lines, Map<string, string> values)
+    /// <returns>What is left of the sequences of <see cref="Got"/> after these further lines. A finished one is left out.</returns>
+    public static Seq<Seq<AwaitedLine>> AwaitedAfter(
+        Seq<Seq<AwaitedLine>> awaited, IReadOnlyList<string> lines, Map<string, string> values)
     {
-        foreach (var line in lines)
-        {
-            if (matched < Got.Count && LinePattern.Match(Got[matched], line, values) is not null)
-            {
-                matched++;
-            }
-        }
+        return [.. awaited.Select(Rest).Where(patterns => !patterns.IsEmpty)];
 
-        return matched;
+        Seq<AwaitedLine> Rest(Seq<AwaitedLine> patterns)
+        {
+            var matched = 0;
+            foreach (var line in lines)
+            {
+                if (matched < patterns.Count && patterns[matched].Matches(line, values))
+                {
+                    matched++;
+                }
+            }
+
+            return [.. patterns.Skip(matched)];
+        }
     }
+}
+
+/// <summary>A line that the reader's moves must print: one that matches the pattern, and not its exception.</summary>
+internal sealed record AwaitedLine(string Pattern, string? Unless = null)
+{
+    public bool Matches(string line, Map<string, string> values) =>
+        LinePattern.Match(Pattern, line, values) is not null && (Unless is null || LinePattern.Match(Unless, line, values) is null);
 }
 
 /// <summary>A move that the reader is offered by name.</summary>
@@ -58,9 +72,9 @@ internal sealed record GoalButton(string Label, string Line)
 }
 
 /// <param name="Line">A command, or <see cref="LessonGoal.Wait"/>.</param>
-/// <param name="Got">How many patterns of <see cref="LessonGoal.Got"/> are matched after it.</param>
+/// <param name="Awaited">What is left of <see cref="LessonGoal.Got"/> after it.</param>
 /// <param name="Undo">Null on real nodes.</param>
-internal sealed record GoalMove(string Line, int Got, Action? Undo);
+internal sealed record GoalMove(string Line, Seq<Seq<AwaitedLine>> Awaited, Action? Undo);
 
 /// <summary>What is known about the way from here to a goal.</summary>
 /// <param name="Next">A move that leads there; null if none is known.</param>
@@ -77,5 +91,6 @@ internal sealed record GoalAttempt(Map<string, string> Values, Action? Restart)
     /// <summary>Null until it is asked for, since a search takes a while.</summary>
     public GoalOutlook? Outlook { get; init; }
 
-    public int Got => Moves.IsEmpty ? 0 : Moves[^1].Got;
+    /// <summary>What the reader's moves have yet to show.</summary>
+    public Seq<Seq<AwaitedLine>> AwaitedOf(LessonGoal goal) => Moves.IsEmpty ? goal.Got : Moves[^1].Awaited;
 }

@@ -12,7 +12,17 @@ internal sealed partial class LessonSession
         if (Current.State is { Phase: LessonPhase.Goal } posed && call.Palette is not (PaletteName or "live"))
         {
             var undo = stage?.Bookmark(posed.Step);
-            return Listen(outputs => HeardMove(call, outputs, undo));
+            if (undo is null || call.Palette != LessonCommand.ModelPalette)
+            {
+                return Listen(outputs => HeardMove(call, outputs, undo));
+            }
+
+            stage!.Confine(posed.Step.Goal!.Buttons.Any(button => IsSame(call, posed.Fill(button.Line))) ? null : posed);
+            return Listen(outputs =>
+            {
+                stage.Confine(null);
+                HeardMove(call, outputs, undo);
+            });
         }
 
         if (Awaited() is not ({ IsForLab: false } command, var line) || !IsSame(call, line))
@@ -62,11 +72,17 @@ internal sealed partial class LessonSession
     /// <summary>A command that was given beside the lesson is a move too. The goal is checked at the next one, or on request.</summary>
     private void HeardMove(Console.Call call, IReadOnlyList<Output> outputs, Action? undo)
     {
-        // In the checker, a command that only looks is no move, and neither is one that was refused.
-        var isModelMove = call.Command is "take" or "move" or "deliver" or "drop" or "check" or "place";
-        if (call.Palette == LessonCommand.ModelPalette ? !isModelMove || outputs[^1] is not Output.Exit { Code: ExitCode.Success }
-            : undo is not null)
+        // A command that was refused is no move. In the checker, neither is one that only looks.
+        var code = ((Output.Exit)outputs[^1]).Code;
+        if (call.Palette == LessonCommand.ModelPalette ? !TakesSteps([call.Palette, call.Command])
+            : undo is not null || code == ExitCode.BadInput)
         {
+            return;
+        }
+
+        if (call.Palette == LessonCommand.ModelPalette && code != ExitCode.Success)
+        {
+            undo?.Invoke(); // It may have taken its first steps.
             return;
         }
 
@@ -74,12 +90,24 @@ internal sealed partial class LessonSession
         {
             if (_running is null && _state is { Phase: LessonPhase.Goal, Attempt.Moves.Count: < MaxMoves } state)
             {
-                var values = call.Arguments.Values.SelectMany(words => words).Select(ShellWord.Of);
-                var line = string.Join(' ', [call.Palette, call.Command, .. values]);
-                _state = WithShots(state, Continue(WithMove(state, line, [.. outputs.SkipLast(1)], undo)));
+                _state = WithShots(state, Continue(WithMove(state, LineOf(call), [.. outputs.SkipLast(1)], undo)));
                 _version++;
             }
         }
+    }
+
+    /// <summary>With its switches, which a goal's patterns may name.</summary>
+    private string LineOf(Console.Call call)
+    {
+        var parameters = host.Palettes.Palettes.Where(palette => palette.Name == call.Palette).SelectMany(palette => palette.Commands)
+            .Where(command => command.Name == call.Command).SelectMany(command => command.Parameters);
+        var words = parameters.Where(parameter => call.Arguments.ContainsKey(parameter.Name)).SelectMany(parameter => parameter switch
+        {
+            { Kind: ParameterKind.Flag } => [$"--{parameter.Name}"],
+            { Positional: false } => [$"--{parameter.Name}", .. call.Arguments[parameter.Name]],
+            _ => call.Arguments[parameter.Name],
+        });
+        return string.Join(' ', [call.Palette, call.Command, .. words.Select(ShellWord.Of)]);
     }
 
     private bool IsSame(Console.Call call, string line)

@@ -3,7 +3,8 @@ using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
-// A student's moves towards a goal. Any way counts, because only the step's checks say whether it is reached.
+// A student's moves towards a goal. Any way counts, because only the step's checks say whether it is reached. In the checker, a move at the
+// console is confined to what the stage offers: the step's words, such as "no message gets to n1", are true only of those moves.
 internal sealed partial class LessonSession
 {
     private const int MaxMoves = 500;
@@ -27,7 +28,7 @@ internal sealed partial class LessonSession
             async (state, update, running) =>
             {
                 var undo = stage?.Bookmark(state.Step);
-                var outputs = line == LessonGoal.Wait ? [] : await host.Run(line, running).ConfigureAwait(false);
+                var outputs = line == LessonGoal.Wait ? [] : await RunMove(state, line, running).ConfigureAwait(false);
                 if (outputs is [.., Output.Error error, Output.Exit exit] && (exit.Code == ExitCode.BadInput || state.Step.IsForModel))
                 {
                     undo?.Invoke();
@@ -74,14 +75,19 @@ internal sealed partial class LessonSession
     private static LessonState WithMove(LessonState state, string line, IReadOnlyList<Output> outputs, Action? undo)
     {
         var attempt = state.Attempt!;
-        var lines = outputs.SelectMany(Observation.LinesOf);
-        var got = state.Step.Goal!.GotAfter(attempt.Got, state.Step.IsForModel ? lines : lines.Prepend(line), state.Values);
+        var printed = outputs.SelectMany(Observation.LinesOf);
+        List<string> lines = !state.Step.IsForModel ? [line, .. printed] : TakesSteps(CommandLine.Split(line)) ? [.. printed] : [];
+        var awaited = LessonGoal.AwaitedAfter(attempt.AwaitedOf(state.Step.Goal!), lines, state.Values);
         return state with
         {
-            Attempt = attempt with { Moves = attempt.Moves.Add(new GoalMove(line, got, undo)), Outlook = null },
+            Attempt = attempt with { Moves = attempt.Moves.Add(new GoalMove(line, awaited, undo)), Outlook = null },
             Transcript = line == LessonGoal.Wait ? state.Transcript : [StepRunner.Echo(line), .. outputs],
         };
     }
+
+    /// <summary>The checker's other commands only look. What <c>model offers</c> prints has not happened.</summary>
+    private static bool TakesSteps(List<string> words) =>
+        words is [LessonCommand.ModelPalette, "take" or "move" or "deliver" or "drop" or "check" or "place", ..];
 
     private static LessonState WithoutMoves(LessonState state, GoalAttempt attempt) =>
         state with { Done = state.Step.Goal!.SetUpCount, Values = attempt.Values, Attempt = null, Transcript = [] };
@@ -98,6 +104,19 @@ internal sealed partial class LessonSession
         var made = state.Attempt!.Moves.Select(move => move.Line).Where(line => line != LessonGoal.Wait).ToList();
         var wanted = state.Step.Solution.Where(state.Step.IsMove).Select(command => state.Fill(command.Line)).ToList();
         return !state.Step.IsForModel && (made.Count != wanted.Count || !wanted.Zip(made).All(pair => IsMeant(pair.First, pair.Second)));
+    }
+
+    private async Task<IReadOnlyList<Output>> RunMove(LessonState state, string line, CancellationToken stopped)
+    {
+        stage?.Confine(state.Step.Goal!.Buttons.Any(button => state.Fill(button.Line) == line) ? null : state);
+        try
+        {
+            return await host.Run(line, stopped).ConfigureAwait(false);
+        }
+        finally
+        {
+            stage?.Confine(null);
+        }
     }
 
     private GoalAttempt OpenAttempt() => Current.State is { Phase: LessonPhase.Goal, Attempt: { } attempt }
@@ -125,7 +144,7 @@ internal sealed partial class LessonSession
         var goal = state.Step.Goal!;
         for (var passed = TimeSpan.Zero; ; passed += BetweenChecks)
         {
-            var hasGotAll = state.Attempt!.Got == goal.Got.Count;
+            var hasGotAll = state.Attempt!.AwaitedOf(goal).IsEmpty;
             if (hasGotAll && await Check(state.Step.Checks, state.Values, stopped).ConfigureAwait(false) is { } values)
             {
                 return values;
