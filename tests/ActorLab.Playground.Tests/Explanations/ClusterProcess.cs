@@ -15,10 +15,16 @@ public sealed class ClusterProcess : IDisposable
 
     private readonly Lazy<Process> _process = new(Start);
 
-    public static void Main()
+    public static void Main(string[] args)
     {
         using var input = new StreamReader(System.Console.OpenStandardInput());
         using var output = new StreamWriter(System.Console.OpenStandardOutput()) { AutoFlush = true };
+        if (args is [Goals.GoalProcess.Argument])
+        {
+            Goals.GoalProcess.Serve(input, output);
+            return;
+        }
+
         _ = new EventLoop(0);
         LoopHooks.Install([typeof(LoopHooks)]);
         while (input.ReadLine() is { } line)
