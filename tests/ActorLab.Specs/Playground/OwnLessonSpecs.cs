@@ -18,6 +18,11 @@ public sealed class OwnLessonSpecs
         var teacher = await site.Open();
         await Drop(teacher, "majority.lesson.txt", [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(Lesson)]);
         await teacher.IsAtStep(1);
+        await teacher.Visit("#");
+        await teacher.Shows(".gallery");
+        await teacher.Press("Your work");
+        await teacher.Press("Open");
+        await teacher.IsAtStep(1);
 
         var page = await site.Open(new Uri(teacher.Url).Fragment);
         await page.IsAtStep(1);

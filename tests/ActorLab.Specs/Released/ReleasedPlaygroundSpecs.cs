@@ -142,6 +142,7 @@ public sealed class ReleasedPlaygroundSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task A_dropped_program_has_all_its_files_also_after_an_edit_was_taken_back()
     {
         var stored = Read(Newest, "localStorage.json")["actorlab.code.1 program dropped drop:till"];

@@ -138,7 +138,8 @@ export class AkkaPlayer extends HTMLElement {
     if (visit !== this.#visits) return false;
     // Settings can name types, so those of a stranger are read first, like code.
     const hasForeignSettings = saved.setup.hocon !== undefined && !isTrusted;
-    const needsCompiler = Boolean(edits || application || !work.hasOriginals);
+    const isOfReadersBank = work.isChanged && hasMove(saved, / (client|program) /); // The built-in bank would leave such commands out.
+    const needsCompiler = Boolean(edits || application || !work.hasOriginals || isOfReadersBank);
     this.#application = application;
     this.backend.actorsLook = needsCompiler || hasMove(run, / message /) ? {} : undefined;
     this.#next = run;

@@ -231,7 +231,7 @@ export class EngineBackend extends Backend {
     this.about = frame.about ?? this.about;
     this.palettes = this.about?.palettes ?? [];
     this.firstCommand = this.palettes[0]?.commands[0]?.example ?? "";
-    if (frame.trouble) this.notice.tell(frame.trouble);
+    if (frame.trouble) this.notice.tell(asked ? `${frame.trouble} The other steps are kept.` : frame.trouble);
     this.playback.show(frame);
   }
 

@@ -32,7 +32,7 @@ function advancePlace(name, { phase, number, steps }, progress) {
   const before = playedIn(name, steps, progress);
   const played = ["seen", "missed", "finished"].includes(phase) && !before.includes(number) ? [...before, number] : before;
   const unplayed = unplayedAmong(1, steps, played);
-  const isFinished = kept.isFinished || (phase === "finished" && unplayed.length === 0);
+  const isFinished = unplayed.length === 0;
   let step = kept.step ?? stepIn(name, progress);
   if (phase === "finished") step = unplayed[0] ?? 1;
   else if (isFinished || !before.includes(number)) step = number;

@@ -28,9 +28,6 @@ internal abstract record Desk(string Address, string? Kind, Resumes Resumes)
     /// <summary>Puts something else in the place of the work, as Reset and Show me do.</summary>
     public abstract Task Replace(IPage page, Random random);
 
-    /// <summary>Asks the checker, and returns to the work. Most desks have no checker.</summary>
-    public virtual Task Check(IPage page) => Task.CompletedTask;
-
     /// <summary>Waits until the page shows its work, and gives the pieces of that.</summary>
     public abstract Task<string[]> Read(IPage page);
 
@@ -139,7 +136,8 @@ internal sealed record RunDesk(string Address, bool IsSteered) : Desk(Address, "
         await page.Locator("dialog").WaitForAsync(new() { State = WaitForSelectorState.Detached });
     }
 
-    public override async Task Check(IPage page)
+    /// <summary>Asks the checker, and returns to the work.</summary>
+    public async Task Check(IPage page)
     {
         if (!await page.IsVisibleAsync("run-code"))
         {

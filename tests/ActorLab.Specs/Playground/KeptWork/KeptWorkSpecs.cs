@@ -26,7 +26,6 @@ public sealed class KeptWorkSpecs
         """;
 
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
     public async Task A_full_storage_is_said_until_the_reader_makes_room()
     {
         await using var site = await ServedSite.Start();
@@ -83,7 +82,7 @@ public sealed class KeptWorkSpecs
             await page.Shows("page-notice", "only as far as it still goes");
         }
 
-        await page.Press("Run");
+        await page.ClickAsync("run-code .primary");
         await page.Shows("run-verdict", "is broken");
         Assert.Empty(site.Errors);
     }
@@ -128,7 +127,6 @@ public sealed class KeptWorkSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
     public async Task Only_what_was_played_has_a_tick_and_the_last_screen_survives_a_reload()
     {
         await using var site = await ServedSite.Start();
@@ -184,7 +182,8 @@ public sealed class KeptWorkSpecs
     /// <summary>Types over all of the open file.</summary>
     private static async Task Write(IPage page, string text)
     {
-        await page.ClickAsync(".editor .view-line");
+        await page.Shows(".editor .view-line");
+        await page.FocusAsync(PlaygroundSteps.SourceText);
         await page.Keyboard.PressAsync("Control+a");
         await page.Keyboard.InsertTextAsync(text);
     }

@@ -24,20 +24,27 @@ internal sealed class RandomReader(IPage home, string site, Desk[] desks, Random
 
     public async Task Play(int actions)
     {
-        (int Weight, Func<Task> Act)[] choices =
-        [
-            (7, Work), (3, Reload), (2, OpenTab), (2, SwitchTab), (2, FollowLink), (2, Replace), (2, Check), (1, OpenVersion),
-        ];
-        var weighted = choices.SelectMany(choice => Enumerable.Repeat(choice.Act, choice.Weight)).ToList();
-        await OpenTab(desks[0]);
+        await OpenTab(desks[random.Next(desks.Length)]);
         for (var action = 0; action < actions; action++)
         {
-            var act = _tab.Worked.ContainsKey(_tab.Desk) || random.Next(3) == 0 ? weighted[random.Next(weighted.Count)] : Work;
+            var act = Draw();
             log($"tab {_tab.Number} at {_tab.Desk.Address[..Math.Min(30, _tab.Desk.Address.Length)]}: {act.Method.Name}");
             await act();
         }
 
         await FindAllReplacedWork();
+    }
+
+    /// <summary>A tab in which nothing can be lost yet mostly works.</summary>
+    private Func<Task> Draw()
+    {
+        (int Weight, Func<Task> Act)[] choices =
+        [
+            (_tab.Worked.ContainsKey(_tab.Desk) ? 3 : 25, Work), (3, Reload), (2, OpenTab), (_tabs.Count > 1 ? 2 : 0, SwitchTab),
+            (3, FollowLink), (2, Replace), (_tab.Desk is RunDesk ? 4 : 0, Check), (1, OpenVersion),
+        ];
+        var weighted = choices.SelectMany(choice => Enumerable.Repeat(choice.Act, choice.Weight)).ToList();
+        return weighted[random.Next(weighted.Count)];
     }
 
     private async Task Work()
@@ -98,7 +105,7 @@ internal sealed class RandomReader(IPage home, string site, Desk[] desks, Random
 
     private async Task Check()
     {
-        await _tab.Desk.Check(_tab.Page);
+        await ((RunDesk)_tab.Desk).Check(_tab.Page);
         await Arrive(_tab.Shown);
     }
 
