@@ -111,9 +111,9 @@ internal sealed class RandomReader(IPage home, string site, Desk[] desks, Random
 
     private async Task OpenVersion()
     {
-        GiveUp(_tab, _tab.Desk);
         if (await TryToOpenVersion(random.Next))
         {
+            GiveUp(_tab, _tab.Desk);
             await NoteChange();
         }
     }
