@@ -132,10 +132,10 @@ internal sealed class RandomReader(IPage home, string site, Desk[] desks, Random
             await OpenTab(owed.Key);
             var missing = owed.Select(replaced => replaced.Work).Where(work => !work.All(_tab.Shown.Contains)).ToList();
 
-            // An opened version moves to the top of the list, so the last one is always one that has not been opened.
+            // An opened version moves to the top of the list, so the last one is the next to try. The one that is shown has no button.
             for (var opened = 0; missing.Count > 0; opened++)
             {
-                var isOpened = await TryToOpenVersion(count => opened < count ? count - 1 : -1);
+                var isOpened = await TryToOpenVersion(count => opened <= count ? count - 1 : -1);
                 Assert.True(isOpened, $"Lost: {string.Join('\n', missing[0])}");
                 var shown = await NoteChange();
                 missing.RemoveAll(work => work.All(shown.Contains));
