@@ -37,10 +37,9 @@ public sealed class OnePlaceTests
             @"[oO]ptions\.(Programs|Piped)\b|\b(Programs|Piped):|Shape\.IsOfProgram|\b(is|as|not) (Akka|Role|Application|Program)Lab\b",
             "ActorLab.Lab"));
 
-    /// <summary>The last file only writes the text of a user's test.</summary>
     [Fact]
     public void Processes_start_in_one_way() => Assert.Equal(
-        ["ChildGuard.cs", "ChildProcesses.cs", "PrintedSpec.cs"],
+        ["ChildGuard.cs", "ChildProcesses.cs"],
         FilesWith(@"\bProcess\.Start\b|\bStartInfo\s*=[^=>]|\.StartInfo\.FileName\s*=[^=]", "."));
 
     [Fact]

@@ -177,17 +177,17 @@ public sealed class AkkaSettingsTests
     [Theory]
     [InlineData("shop.db.password = Tiger")]
     [InlineData("shop.api-key = Tiger")]
-    [InlineData("""ConnectionStrings.Shop = "Data Source=Tiger.db" """)]
-    [InlineData("""akka.persistence.journal.sql.connection-string = "Tiger:6379" """)]
+    [InlineData("""ConnectionStrings.Shop = "Data Source=shop.db;Password=Tiger" """)]
+    [InlineData("""akka.persistence.journal.sql.connection-string = "cache:6379,password=Tiger" """)]
     [InlineData("""shop.database = "Host=db;Username=bob;Password=Tiger" """)]
     [InlineData("""shop.broker = "amqp://bob:Tiger@broker/" """)]
     [InlineData("shop.users = [{ name = bob, pass = Tiger }]")]
-    [InlineData("shop.connection-string = \"Tiger.example:6379\"\nshop.copy = ${shop.connection-string}")]
+    [InlineData("shop.password = Tiger\nshop.copy = ${shop.password}")]
     public void A_secret_among_the_readers_own_keys_is_masked(string text)
     {
-        var link = OfProgram($"shop.batch-size = 50\n{text}").ForLink;
+        var link = OfProgram($"limiter.tokens = 10\n{text}").ForLink;
 
-        Assert.StartsWith("shop.batch-size = 50\n", link, StringComparison.Ordinal);
+        Assert.StartsWith("limiter.tokens = 10\n", link, StringComparison.Ordinal);
         Assert.DoesNotContain("Tiger", link, StringComparison.Ordinal);
     }
 

@@ -43,6 +43,8 @@ internal sealed class ClusterEngine(
         "search" =>
             new SearchReport(Run.Cursor.Search(request.Text("words"), Enum.Parse<WantedSteps>(request.Text("show"), ignoreCase: true))),
         "settings" => Examine(request.TextOrNull("hocon")),
+        "mask" => SharedRun.Answer(request, SettingsToShare(request)?.Sources, _application.Typed),
+        "mask-texts" => SharedRun.MaskTexts(request),
         "report" => new RunReport($"{Run.Now.TraceHash:x16}", Run.Now.Requests, [.. Run.Now.Path().SelectMany(moment => moment.News)]),
         "command" => Obey(request),
         "spec" => _application.ToSpec(Run, request),
@@ -71,6 +73,11 @@ internal sealed class ClusterEngine(
 
         return Lessons.Answer(request);
     }
+
+    /// <summary>Until a program is compiled, the application is the bank, whose rules would drop the program's own keys.</summary>
+    private NodeSettings? SettingsToShare(JsonNode request) => request.TextOrNull("hocon") is not { } hocon ? null
+        : request.Flag("isOfProgram") && !_application.IsOwn ? new NodeSettings(hocon, new SettingRules { KeepsAddresses = true })
+        : _application.SettingsOf(hocon);
 
     private SettingsReport Examine(string? hocon)
     {

@@ -34,6 +34,8 @@ internal sealed class ProgramApplication : IPageApplication
 
     public bool IsOwn => true;
 
+    public IReadOnlyDictionary<string, bool> Typed => _program.Typed;
+
     /// <summary>A description says how many nodes there are, and only a description has clients.</summary>
     public SettingFrame[] Parameters =>
         Array.FindAll(ClusterSetup.Parameters, parameter => parameter.Name == (_program.Manifest is null ? "nodes" : "rate"));
@@ -61,6 +63,7 @@ internal sealed class ProgramApplication : IPageApplication
     public JsonObject ToSpec(ClusterRun run, JsonNode request)
     {
         var played = (ProgramRun)run.Cluster.Application;
-        return ProgramSpec.Answer(run, _program, played.IsArrangedByLab ? null : played.Log, request);
+        var printed = played.IsArrangedByLab ? null : new PrintedRuns(run, cluster => [.. ((ProgramRun)cluster.Application).Processes]);
+        return ProgramSpec.Answer(run, _program, printed, request);
     }
 }

@@ -55,7 +55,8 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
         "read-lesson" when IsWhole => LessonSource.OfReader(request, AlgorithmsFor),
         "compile" or "diagnose" or "analyze" or "complete" or "describe" or "hover" when IsWhole =>
             (_editor ??= new EditorRequests(read)).Answer(request),
-        "secrets" when IsWhole => SecretLines.In(request.Files("files")),
+        "mask" when IsWhole => SharedRun.Answer(request),
+        "mask-texts" when IsWhole => SharedRun.MaskTexts(request),
         "grade" => _code is { Task: { } task } code ? Grading.Grade(task, code.Assembly, request.Count("part") ?? 0) : null,
         "command" => Obey(request),
         "reply" => Replies.At(Run.Now, request.Text("id")),

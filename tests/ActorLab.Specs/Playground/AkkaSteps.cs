@@ -18,16 +18,16 @@ internal static class AkkaSteps
     /// <summary>
     /// Opens a folder of <see cref="ProgramsFolder"/>. Its files end in <c>.txt</c>, so that the specs' own build leaves them alone.
     /// </summary>
-    public static async Task Drop(this IPage page, string name)
+    public static async Task Drop(this IPage page, string name, string? parent = null)
     {
-        var folder = Path.Combine(ProgramsFolder, name);
+        var folder = Path.GetFullPath(Path.Combine(parent ?? ProgramsFolder, name));
         using var bytes = new MemoryStream();
         await using (var zip = new ZipArchive(bytes, ZipArchiveMode.Create))
         {
             var files = Directory.GetFiles(folder, "*.txt", SearchOption.AllDirectories);
             foreach (var file in files.Where(file => Path.GetFileName(file) != Expected))
             {
-                var path = Path.ChangeExtension(Path.GetRelativePath(ProgramsFolder, file), null);
+                var path = Path.ChangeExtension(Path.GetRelativePath(parent ?? ProgramsFolder, file), null);
                 await zip.CreateEntryFromFileAsync(file, path.Replace('\\', '/'));
             }
         }
@@ -62,6 +62,10 @@ internal static class AkkaSteps
         await page.EvaluateAsync($$"""second => ({{Backend}}.pause(), {{Backend}}.tryTo({ do: "go", time: second * 1e6 }))""", second);
         await page.Shows(".clock", $"{second}.0 s");
     }
+
+    /// <summary>Pauses when a short program has ended, or has long been idle.</summary>
+    public static Task GoToEnd(this IPage page) =>
+        page.EvaluateAsync($$"""() => ({{Backend}}.pause(), {{Backend}}.tryTo({ do: "go", time: 6e6 }))""");
 
     /// <summary>Presses Download, and gives the text of each file in the zip, by path.</summary>
     public static async Task<Dictionary<string, string>> DownloadFiles(this IPage page)

@@ -127,6 +127,9 @@ public sealed class StorySpecs : IDisposable
     {
         var start = OwnProgram.StartInfo([.. arguments, .. Secrets, "--json", "--junit=runs.xml"]);
         start.Environment["INHERITED_TOKEN"] = "PLANTED-by-the-shell";
+        using var home = new Workplace();
+        home.Write("Microsoft/UserSecrets/actorlab-story-app/secrets.json", """{ "Motto": "PLANTED-by-the-user" }""");
+        start.Environment["APPDATA"] = home.Folder;
         var output = await _here.Run(exit, start);
         var files = Directory.GetFiles(_here.Folder, "*", SearchOption.AllDirectories).ToDictionary(file => file, File.ReadAllText);
         string[] shared = ["report.html", "result.json", "runs.xml"];

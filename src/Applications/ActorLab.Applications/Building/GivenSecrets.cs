@@ -3,24 +3,28 @@ using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
-/// <summary>Finds the secrets among all that an application is given.</summary>
+/// <summary>Hands all that an application is given to the masker.</summary>
 internal static class GivenSecrets
 {
+    /// <summary>A file with more is a file of data, whose random values are identifiers.</summary>
+    private const int MaxRandomInFile = 200;
+
     /// <summary>Those of its command line.</summary>
     public static IEnumerable<string> Of(AppRequest request) => In(request.Environment.Concat(request.Settings), request.Arguments);
 
-    /// <summary>Those of its command line, its description, its settings files, and the environment that it inherits.</summary>
+    /// <summary>Those of its command line, its description, its files, its user secrets, and the environment that it inherits.</summary>
     public static IEnumerable<string> Of(Application application)
     {
         var programs = application.Nodes.Concat(application.Older?.Nodes ?? []).ToList();
-        var inherited = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
-            .Select(one => KeyValuePair.Create($"{one.Key}", $"{one.Value}"));
-        var ofFiles = programs.Select(program => program.Path).Distinct().SelectMany(AppSettings.Beside).SelectMany(file => file.Values);
+        var inherited = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>();
+        var arguments = programs.SelectMany(program => program.Arguments).Concat(application.Request.Arguments);
+        var assemblies = programs.Select(program => program.Path).Append(application.Description?.Split('#')[0]).OfType<string>();
         return
         [
             .. Of(application.Request),
             .. programs.SelectMany(program => In(program.Environment, program.Arguments)),
-            .. inherited.Concat(ofFiles).SelectMany(one => SecretSpellings.PartsOf(one.Key, one.Value, byLooksToo: false)),
+            .. inherited.SelectMany(one => SecretParts.Of($"{one.Key}", $"{one.Value}", byLooksToo: false)),
+            .. GivenFiles.Of(assemblies, arguments).SelectMany(file => InFile(file.Path, file.Text)),
         ];
     }
 
@@ -28,28 +32,27 @@ internal static class GivenSecrets
     public static AppRequest Without(AppRequest request) => request with
     {
         TestName = request.TestName is { } test ? Secrets.HideGiven(test) : null, // a theory's name has its arguments
-        Environment = Masked(request.Environment),
-        Settings = Masked(request.Settings),
-        Arguments = [.. request.Arguments.Zip(request.Arguments.Prepend(""), (word, before) => Masked(word, InArgument(word, before)))],
+        Environment = request.Environment.ToDictionary(one => one.Key, one => Masked(SourceOf(one))),
+        Settings = request.Settings.ToDictionary(one => one.Key, one => Masked(SourceOf(one))),
+        Arguments = [.. SecretSource.Arguments(request.Arguments).Select(Masked)],
     };
 
     private static IEnumerable<string> In(IEnumerable<KeyValuePair<string, string>> pairs, IReadOnlyList<string> arguments) =>
-    [
-        .. pairs.SelectMany(one => SecretSpellings.PartsOf(one.Key, one.Value)),
-        .. arguments.Zip(arguments.Prepend(""), InArgument).SelectMany(parts => parts),
-    ];
+        [.. pairs.Select(SourceOf).Concat(SecretSource.Arguments(arguments)).SelectMany(ValuesOf)];
 
-    /// <summary>An argument's name stands before an equals sign, or in the word before it.</summary>
-    private static List<string> InArgument(string word, string before) =>
-    [
-        .. word.StartsWith('-') ? [] : SecretSpellings.PartsOf(before.StartsWith('-') && !before.Contains('=') ? before : "", word),
-        .. word.Split('=', 2) is [var name, var value] && !value.Contains(';') ? SecretSpellings.PartsOf(name, value) : [],
-        .. word.StartsWith('-') && word.Contains(';') ? SecretSpellings.PartsOf("", word) : [],
-    ];
+    private static IEnumerable<string> InFile(string path, string text)
+    {
+        var found = SecretSource.File(path, text).Found;
+        return found.Where(secret => found.Count <= MaxRandomInFile || SecretNames.Of(secret.Name) >= Secrecy.Key)
+            .Select(secret => secret.Piece.Text);
+    }
 
-    private static Dictionary<string, string> Masked(IReadOnlyDictionary<string, string> pairs) =>
-        pairs.ToDictionary(one => one.Key, one => Masked(one.Value, SecretSpellings.PartsOf(one.Key, one.Value)));
+    private static SecretSource SourceOf(KeyValuePair<string, string> pair) => SecretSource.Value(pair.Key, pair.Key, pair.Value);
 
-    private static string Masked(string value, List<string> parts) =>
-        parts.Aggregate(value, (text, part) => text.Replace(part, Secrets.Masked, StringComparison.Ordinal));
+    /// <summary>The value of <c>--settings</c> may be in the quotes of HOCON, which the program does not see.</summary>
+    private static IEnumerable<string> ValuesOf(SecretSource source) =>
+        source.Found.SelectMany(secret => new[] { secret.Piece.Text, secret.Piece.Text.Trim('"') }).Distinct();
+
+    private static string Masked(SecretSource source) =>
+        Secrets.MaskAt(source.Text, source.Found.Select(secret => (secret.Piece.Start, secret.Piece.End)), keepsLines: false);
 }

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.RegularExpressions;
 using ActorLab.Lab;
 
@@ -32,39 +31,45 @@ internal sealed partial class SourceSecrets
     /// <summary>Line ends stay, so that lines keep their numbers.</summary>
     public string Mask(string source)
     {
-        var result = new StringBuilder();
-        var statement = new List<Match>();
-        foreach (Match token in Token().Matches(source))
+        var tokens = CSharpTokens.In(new TextPiece(source)).FindAll(token => token.Kind != CodeTokenKind.Comment);
+        var places = new List<(int Start, int End)>();
+        var start = 0;
+        for (var end = 1; end <= tokens.Count; end++)
         {
-            statement.Add(token);
-            if (token.Groups["end"].Success)
+            // F# has no semicolons, so an empty line ends a statement too.
+            var last = tokens[end - 1];
+            var next = Math.Max(last.Piece.End, tokens.ElementAtOrDefault(end)?.Piece.Start ?? 0);
+            if (end == tokens.Count || last.Is(";") || EmptyLine().IsMatch(source.AsSpan(last.Piece.End..next)))
             {
-                var hasSecret = statement.Exists(part => !part.Groups["neutral"].Success
-                    && (_carriers.Contains(part.Value) || SecretSpellings.Mentions(part.Value)));
-                result.AppendJoin("", statement.Select(part => hasSecret ? Masked(part) : part.Value));
-                statement.Clear();
+                places.AddRange(PlacesIn(tokens[start..end]));
+                start = end;
             }
         }
 
-        return result.ToString();
+        return Secrets.MaskAt(source, places);
     }
 
-    private static string Masked(Match token)
+    /// <summary>Such as <c>stop.Token</c> or <c>CancellationToken token</c>, unless something is assigned to it.</summary>
+    private static bool IsCancellation(List<CodeToken> statement, int at) => at > 0
+        && ((statement[at].Is("Token") && statement[at - 1].Is(".")) || statement[at - 1].Is("CancellationToken"))
+        && statement.ElementAtOrDefault(at + 1)?.Is("=", "==") != true;
+
+    private static bool IsNameOfSetting(List<CodeToken> statement, int at) => at > 1 && SettingName().IsMatch(statement[at].Piece.Text)
+        && (statement[at - 1].Is("[")
+            ? statement[at - 2].Kind == CodeTokenKind.Word
+            : statement[at - 2].Is("GetEnvironmentVariable", "GetSection"));
+
+    private IEnumerable<(int Start, int End)> PlacesIn(List<CodeToken> statement)
     {
-        var text = token.Groups["text"];
-        if (text.Length == 0)
-        {
-            return token.Value;
-        }
-
-        var masked = Sql().IsMatch(text.Value)
-            ? SqlString().Replace(text.Value, literal => $"'{MaskFor(literal.Value)}'")
-            : MaskFor(text.Value);
-        var start = text.Index - token.Index;
-        return token.Value[..start] + masked + token.Value[(start + text.Length)..];
+        var hasSecret = statement.Where((_, at) => !IsCancellation(statement, at))
+            .Any(token => _carriers.Contains(token.Piece.Text) || SecretSpellings.Mentions(token.Piece.Text));
+        return from token in statement.Where((_, at) => hasSecret && !IsNameOfSetting(statement, at))
+               where token.Kind == CodeTokenKind.Text
+               let text = token.Piece
+               from part in Sql().IsMatch(text.Text) ? SqlString().Matches(text.Text).Select(found => text.Slice(found.Groups[1])) : [text]
+               where part.Text.Length > 0
+               select (part.Start, part.End);
     }
-
-    private static string MaskFor(string text) => Secrets.Masked + new string('\n', text.Count(letter => letter == '\n'));
 
     [GeneratedRegex(@"\b[A-Z]\w*(?= \{|\()")]
     private static partial Regex TypeOrMethod();
@@ -72,20 +77,12 @@ internal sealed partial class SourceSecrets
     [GeneratedRegex(@"^\s*(select|insert|update|delete|alter|create)\s", RegexOptions.IgnoreCase)]
     private static partial Regex Sql();
 
-    [GeneratedRegex("'[^']*'?")]
+    [GeneratedRegex("'([^']*)'?")]
     private static partial Regex SqlString();
 
-    [GeneratedRegex(
-        """"
-        (?<end> ; | \n[\ \t]*\n | \z )                                     # F# has no semicolons
-        | (?<neutral> //.* | /\*(?s:.*?)(\*/|\z) | '\\?.' | (\.Token | CancellationToken\ \w+)\b(?!\ *=) )
-        | (?<=\w\[ | GetEnvironmentVariable\( | GetSection\() "[\w:.-]*"   # the name of a setting stays
-        | (?<quotes>"{3,}) (?<text>(?s:.*?)) (\k<quotes>|\z)
-        | @\$?" (?<text>([^"]|"")*) "?
-        | \$"(?!"") (?<text>(\\.|\{\{|\{[^{}\n]*\}|[^"\\\n])*) "?
-        | " (?<text>(\\.|[^"\\\n])*) "?
-        | \w+ | (?<neutral> \ + | (?s:.) )
-        """",
-        RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Token();
+    [GeneratedRegex(@"\n[ \t]*\n")]
+    private static partial Regex EmptyLine();
+
+    [GeneratedRegex(@"^[\w:.-]*\z")]
+    private static partial Regex SettingName();
 }

@@ -37,7 +37,8 @@ internal static class ClusterSpec
         {
             AnswersFrom = run.Setup.AnswersFrom * 1_000_000L,
         };
-        return RunSpec.ToJson(WithSettings(played, run.Settings).ToSpec(RunSpec.XunitIn(request)), request.Files("files"));
+        var files = RunSources.Masked(request.Files("files"));
+        return RunSpec.ToJson(WithSettings(played, run.Settings).ToSpec(RunSpec.XunitIn(request)), files);
     }
 
     /// <summary>A spec's nodes have their own addresses, and none is added later. Secrets are masked, as in a link.</summary>

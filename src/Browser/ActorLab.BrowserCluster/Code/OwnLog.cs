@@ -11,7 +11,9 @@ namespace ActorLab.BrowserCluster;
 /// <summary>What a reader's code logs or prints, with the failures of its actors and the messages of theirs that nobody handles.</summary>
 internal sealed class OwnLog : TextWriter
 {
-    private const int MaxKept = 10_000;
+    public const int MaxKept = 10_000;
+    public const int MaxPrintedLength = 4_000;
+
     private const int MaxInFrame = 60;
     private const int MaxLength = 400;
 
@@ -38,6 +40,9 @@ internal sealed class OwnLog : TextWriter
     /// <summary>All that are kept, the oldest first.</summary>
     public IEnumerable<AkkaLogLine> All => _lines;
 
+    /// <summary>The first lines that a real console would show too, and those that were typed.</summary>
+    public List<PrintedLine> Printed { get; } = [];
+
     public override Encoding Encoding => Encoding.UTF8;
 
     /// <param name="system">Without a cluster, all of its log is shown. A cluster's own lines are in the inspector's log.</param>
@@ -52,6 +57,10 @@ internal sealed class OwnLog : TextWriter
             if (message is LogEvent line && line.LogLevel() >= level && IsShown(line, system.Settings.HasCluster))
             {
                 Add(node, line);
+                if (IsOfOwnCode(line))
+                {
+                    AddPrinted(node, PrintedAs.Log, $"{line.Message}");
+                }
             }
             else if (message is AllDeadLetters letter and not SuppressedDeadLetter && IsOwn(letter.Message))
             {
@@ -83,10 +92,12 @@ internal sealed class OwnLog : TextWriter
 
         if (value == '\n')
         {
-            Add(node, "info", $"{line}".TrimEnd('\r'));
+            var text = $"{line}".TrimEnd('\r');
             line.Clear();
+            AddPrinted(node, PrintedAs.Console, text);
+            Add(node, "info", text);
         }
-        else if (line.Length <= MaxLength)
+        else if (line.Length < MaxPrintedLength)
         {
             line.Append(value);
         }
@@ -97,7 +108,22 @@ internal sealed class OwnLog : TextWriter
     {
         if (_printing.Remove(node, out var line) && line.Length > 0)
         {
+            AddPrinted(node, PrintedAs.Console, $"{line}");
             Add(node, "info", $"{line}");
+        }
+    }
+
+    public void AddPrinted(string node, PrintedAs kind, string text)
+    {
+        var loop = EventLoop.Current;
+        if (kind != PrintedAs.Typed)
+        {
+            loop.Variation?.LetOthersOvertake(loop);
+        }
+
+        if (kind == PrintedAs.Typed || (Printed.Count < MaxKept && !loop.Process.IsDead && !string.IsNullOrWhiteSpace(text)))
+        {
+            Printed.Add(new PrintedLine(loop.Now, node, kind, text));
         }
     }
 
@@ -123,6 +149,9 @@ internal sealed class OwnLog : TextWriter
         var actor = line.LogSource.Split('#')[0].Split(" (akka")[0].Split('/')[^1].TrimEnd(']');
         Add(node, line switch { Error => "error", Warning => "warn", _ => "info" }, $"[{actor}] {text}");
     }
+
+    private bool IsOfOwnCode(LogEvent line) => _own.Contains(line.LogClass?.Assembly)
+        || (line is not Debug && typeof(ActorSystem).IsAssignableFrom(line.LogClass));
 
     private bool IsOwn(object? message) => message is string or int or long || _own.Contains(message?.GetType().Assembly);
 

@@ -59,6 +59,17 @@ public static class CodeGuard
         HasRunInStep = true;
     }
 
+    public static void ReadClock(string file, int line) => EventLoop.Current.TakeTime();
+
+    /// <summary>Gets a fact of the machine, such as the number of a thread, which is another in each <see cref="RunVariation"/>.</summary>
+    public static int Vary(int fact) => unchecked(fact + (EventLoop.Current.Variation?.Salt ?? 0));
+
+    /// <inheritdoc cref="Vary(int)"/>
+    public static long Vary(long fact) => fact + (fact / 8 * (EventLoop.Current.Variation?.Salt ?? 0));
+
+    /// <inheritdoc cref="Vary(int)"/>
+    public static string? Vary(string? fact) => EventLoop.Current.Variation is { } variation ? $"other{variation.Salt}" : fact;
+
     public static void StartThread(string file, int line) =>
         Halt((file, line), "starts a thread, which a browser cannot do: use a child actor, or Task.Run with PipeTo");
 

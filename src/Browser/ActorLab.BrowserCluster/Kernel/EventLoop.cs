@@ -19,6 +19,7 @@ internal sealed class EventLoop
     private static readonly ExecutionContext NoContext = ExecutionContext.Capture()!;
 
     private readonly Queue<Work> _ready = new();
+    private readonly Stack<Work> _depthFirst = new();
     private readonly PriorityQueue<Work, long> _timers = new();
     private readonly ulong _seed;
     private Dice _latencies;
@@ -57,6 +58,11 @@ internal sealed class EventLoop
     /// <summary>What the record of messages knows of the present step. Work inherits the cause of the step that makes it.</summary>
     public RecordedThread Recorded { get; } = new();
 
+    /// <summary>Null for a run that the page shows.</summary>
+    public RunVariation? Variation { get; init; }
+
+    public long Steps => _steps;
+
     public TimeSpan Now => new(_now);
 
     public long Micros => _now / TimeSpan.TicksPerMicrosecond;
@@ -68,11 +74,24 @@ internal sealed class EventLoop
     public Dictionary<object, Alarm> Alarms { get; } = new(ReferenceEqualityComparer.Instance);
 
     /// <summary>Makes an <see cref="Action"/>, a task or an item of the thread pool ready to run.</summary>
-    public void Post(LoopProcess owner, object work) => _ready.Enqueue(new Work(owner, work, Recorded.Cause));
+    public void Post(LoopProcess owner, object work)
+    {
+        if (Lateness() is { Ticks: > 0 } late)
+        {
+            Arm(late, new Work(owner, work, Recorded.Cause));
+        }
+        else
+        {
+            _ready.Enqueue(new Work(owner, work, Recorded.Cause));
+        }
+    }
 
     public void After(TimeSpan delay, LoopProcess owner, Action work) => Arm(delay, new Work(owner, work, Recorded.Cause));
 
-    public void After(TimeSpan delay, LoopProcess owner, Alarm work) => Arm(delay, new Work(owner, work, Recorded.Cause));
+    public void After(TimeSpan delay, LoopProcess owner, Alarm work) => Arm(delay + Lateness(), new Work(owner, work, Recorded.Cause));
+
+    /// <summary>In a variation, work takes time.</summary>
+    public void TakeTime() => _now += Variation?.Delay(Now).Ticks ?? 0;
 
     /// <summary>Does something at once, as another process.</summary>
     public void As(LoopProcess other, Action work)
@@ -173,11 +192,23 @@ internal sealed class EventLoop
 
     private void AddToTrace(ulong value) => TraceHash = (TraceHash ^ value) * HashPrime;
 
+    private TimeSpan Lateness() => Variation?.Lateness(Now) ?? TimeSpan.Zero;
+
     private void Arm(TimeSpan delay, Work work) => _timers.Enqueue(work, _now + Math.Min(delay.Ticks, long.MaxValue / 2));
 
     private Work? Next(long deadline)
     {
-        if (_ready.TryDequeue(out var work))
+        if (Variation is { IsDepthFirst: true })
+        {
+            foreach (var made in Variation.IsReversed ? _ready : _ready.Reverse())
+            {
+                _depthFirst.Push(made);
+            }
+
+            _ready.Clear();
+        }
+
+        if (_depthFirst.TryPop(out var work) || _ready.TryDequeue(out work))
         {
             return work;
         }

@@ -65,10 +65,11 @@ internal static unsafe class LoopHooks
 
     /// <summary>The run begins at the Unix epoch, so the times that nodes report are those of the page's clock.</summary>
     [Hook("System.DateTime", "get_UtcNow()")]
-    public static DateTime UtcNow() => DateTime.UnixEpoch + Loop.Now;
+    public static DateTime UtcNow() => DateTime.UnixEpoch + (Loop.Variation?.Date ?? TimeSpan.Zero) + Loop.Now;
 
     [Hook("System.Environment", "get_TickCount64()")]
-    public static long TickCount64() => (Loop.Now.Ticks + TimeSpan.TicksPerDay) / TimeSpan.TicksPerMillisecond;
+    public static long TickCount64() =>
+        (Loop.Now.Ticks + (TimeSpan.TicksPerDay * (1 + (Loop.Variation?.Salt ?? 0)))) / TimeSpan.TicksPerMillisecond;
 
     [Hook("System.Environment", "get_TickCount()")]
     public static int TickCount() => (int)TickCount64();

@@ -21,13 +21,14 @@ internal sealed partial class LiveCluster
     /// <param name="hasOwnCode">Whether <see cref="CodeGuard"/> watches the nodes.</param>
     /// <param name="isOfProgram">See <see cref="ClusterMessages"/>.</param>
     /// <param name="begin">Makes what the nodes run.</param>
+    /// <param name="variation">Null for a run that the page shows.</param>
     public LiveCluster(
         ClusterSetup setup, NodeSettings settings, bool hasOwnCode, Func<System.Reflection.Assembly, bool>? isOfProgram,
-        Func<LiveCluster, IApplicationRun> begin)
+        Func<LiveCluster, IApplicationRun> begin, RunVariation? variation = null)
     {
         Setup = setup;
         Settings = settings;
-        Loop = new EventLoop(setup.Seed) { HasOwnCode = hasOwnCode };
+        Loop = new EventLoop(setup.Seed) { HasOwnCode = hasOwnCode, Variation = variation };
         Messages = new ClusterMessages(this, isOfProgram);
         SharedStatics.Reset(setup.Seed);
         AgentEvent.Sink = (kind, subject, text) =>

@@ -79,6 +79,15 @@ internal sealed class ClusterRun : Branches<ClusterMoment>
         }
     }
 
+    /// <summary>Starts other nodes, which the page does not show. The shown ones will have to run again from the start.</summary>
+    public LiveCluster StartVariation(int number)
+    {
+        _reached = null;
+        _report($"The program runs again, to see what depends on chance: run {number + 1}.");
+        var variation = new RunVariation(number, Setup.Seed);
+        return new LiveCluster(Setup with { Seed = variation.Seed }, Settings, Application.IsOwn, null, Application.Begin, variation);
+    }
+
     /// <summary>A command that only reads makes no move.</summary>
     public Reply Obey(string line)
     {

@@ -13,6 +13,9 @@ internal interface IPageApplication
     /// <summary>Those of <see cref="ClusterSetup.Parameters"/> that have an effect on it.</summary>
     SettingFrame[] Parameters { get; }
 
+    /// <summary>The lines that were typed into it in any run, each with whether it had asked for a secret.</summary>
+    IReadOnlyDictionary<string, bool>? Typed => null;
+
     /// <summary>Whether the actors and messages of an assembly are the application's own.</summary>
     bool IsOfProgram(System.Reflection.Assembly assembly);
 

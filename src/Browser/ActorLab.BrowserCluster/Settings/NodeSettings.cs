@@ -8,24 +8,25 @@ namespace ActorLab.BrowserCluster;
 internal sealed class NodeSettings
 {
     private readonly bool _isEdited;
-    private readonly List<HoconSetting> _all;
+    private readonly string _written;
 
     /// <param name="hocon">Null if it was not edited.</param>
     /// <param name="rules">Those of the application.</param>
     /// <exception cref="Console.BadInput">Akka cannot read the text, or refuses a value.</exception>
     public NodeSettings(string? hocon, SettingRules rules)
     {
-        var outline = new HoconOutline(HoconText.In(hocon ?? rules.Usual));
+        _written = HoconText.In(hocon ?? rules.Usual);
+        var outline = new HoconOutline(_written);
         _isEdited = hocon is not null;
-        _all = HoconSetting.AllIn(outline);
+        var all = HoconSetting.AllIn(outline);
         if (!_isEdited)
         {
-            Used.AddRange(_all);
+            Used.AddRange(all);
             return;
         }
 
         Ignored.AddRange(outline.Hints.Select(hint => new IgnoredSetting("", hint.Line, IgnoredAs.Doubtful, $"{hint.Clause}.")));
-        foreach (var (setting, remark) in _all.Zip(rules.Judge(_all)))
+        foreach (var (setting, remark) in all.Zip(rules.Judge(all)))
         {
             if (remark is not null)
             {
@@ -51,13 +52,14 @@ internal sealed class NodeSettings
     public List<IgnoredSetting> Ignored { get; } = [];
 
     /// <summary>
-    /// The text for a link; null if it was not edited. Comments and ignored keys are left out. In the rest, passwords, keys and
-    /// connection strings are masked.
+    /// For the masker: the keys that take effect, a line each, and the text as it was written. A substitution can copy a secret from an
+    /// ignored key into a used one.
     /// </summary>
-    public string? ForLink => _isEdited ? string.Concat(Used.Select(setting => $"{setting.Key} = {Masked(setting)}\n")) : null;
+    public (SecretSource Used, SecretSource Written) Sources =>
+        (SourceOf(string.Concat(Used.Select(setting => $"{setting.Key} = {setting.Value}\n"))), SourceOf(_written));
 
-    /// <summary>A substitution can copy one of these into another key.</summary>
-    private Secrets KnownSecrets => field ??= new(_all.SelectMany(SecretsIn));
+    /// <summary>The keys that take effect, with secrets masked; null if the text was not edited.</summary>
+    public string? ForLink => _isEdited && Sources is var (used, written) ? new MaskedSources([used, written]).Mask(used) : null;
 
     /// <summary>Those that take effect on a node. Its own come last, so they win.</summary>
     public List<HoconSetting> UsedBy(string? node) =>
@@ -71,23 +73,5 @@ internal sealed class NodeSettings
         !setting.Path.EndsWith(".durable.keys", StringComparison.Ordinal)
         && !(rules.IsOverlay && setting.Value is "static-quorum" or "lease-majority");
 
-    /// <summary>Only outside Akka's keys does a value count by its looks, because a long name of a type looks random too.</summary>
-    private static List<string> SecretsIn(HoconSetting setting)
-    {
-        var value = setting.Value.Trim('"');
-        var words = setting.Path.Replace("-", "").Replace("_", "").ToLowerInvariant();
-        var isConnection = words.Contains("connectionstring") || words.Contains("configurationstring") || words.Contains("connstr");
-        return isConnection && value != ""
-            ? [value, .. SecretSpellings.PartsOf("", value)]
-            : SecretSpellings.PartsOf(setting.Path, value, byLooksToo: !HoconOutline.IsIn(setting.Path, "akka"));
-    }
-
-    private string Masked(HoconSetting setting)
-    {
-        // A list may hold whole sections.
-        var names = setting.Value.Contains('{') ? $"{setting.Path} {setting.Value}" : setting.Path;
-        var isSecret = SecretSpellings.Mentions(names) || names.Contains("connection-string ", StringComparison.OrdinalIgnoreCase)
-            || SecretsIn(setting).Count > 0 || KnownSecrets.Mask(setting.Value) != setting.Value;
-        return isSecret ? HoconOutline.Quote(Secrets.Masked) : setting.Value;
-    }
+    private static SecretSource SourceOf(string hocon) => SecretSource.File("settings.hocon", hocon, "Settings");
 }

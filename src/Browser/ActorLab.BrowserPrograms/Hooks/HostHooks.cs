@@ -35,7 +35,7 @@ internal static class HostHooks
     [ProviderAlias("Console")]
     private sealed class OutputLoggers : ILoggerProvider
     {
-        public ILogger CreateLogger(string categoryName) => new OutputLogger(categoryName[(categoryName.LastIndexOf('.') + 1)..]);
+        public ILogger CreateLogger(string categoryName) => new OutputLogger(categoryName);
 
         public void Dispose()
         {
@@ -56,8 +56,13 @@ internal static class HostHooks
             if (ProgramProcess.Current is { HasEnded: false } process && exception?.GetBaseException() is not CodeHalted)
             {
                 var cause = exception?.GetBaseException() is { } thrown ? $" ({thrown.GetType().Name}: {thrown.Message})" : "";
+                var text = formatter(state, exception);
                 var level = logLevel switch { >= LogLevel.Error => "error", LogLevel.Warning => "warn", _ => "info" };
-                process.Log.Add(process.Name, level, $"[{category}] {formatter(state, exception)}{cause}");
+                process.Log.Add(process.Name, level, $"[{category[(category.LastIndexOf('.') + 1)..]}] {text}{cause}");
+                if (category.Split('.')[0] is not ("Microsoft" or "System" or "Akka"))
+                {
+                    process.Log.AddPrinted(process.Name, PrintedAs.Log, text);
+                }
             }
         }
     }

@@ -44,6 +44,9 @@ internal sealed class LoadedProgram
 
     public FakeData FakeData { get; }
 
+    /// <inheritdoc cref="IPageApplication.Typed"/>
+    public Dictionary<string, bool> Typed { get; } = [];
+
     /// <summary>The assembly of files that have no project; null if they have one.</summary>
     public Assembly? OfLooseFiles => Array.Find(Assemblies, assembly => NameOf(assembly) == "Program");
 
@@ -58,6 +61,10 @@ internal sealed class LoadedProgram
 
     /// <summary>The name that an assembly has when <c>dotnet build</c> makes it.</summary>
     public static string NameOf(Assembly assembly) => assembly.GetName().Name![..^(Compiler.Actors.Length + 1)];
+
+    /// <summary>Whether its code refers to a library whose name begins like this.</summary>
+    public bool Uses(string library) => Assemblies.SelectMany(assembly => assembly.GetReferencedAssemblies())
+        .Any(name => name.Name!.StartsWith(library, StringComparison.Ordinal));
 
     /// <summary>Each process has an instance of its own.</summary>
     public ClusterApp CreateDescription() => (ClusterApp)Activator.CreateInstance(_description!, nonPublic: true)!;

@@ -8,13 +8,28 @@ internal static class NodeFolder
 {
     private const string Root = "/nodes";
 
+    /// <summary>The folders that exist before any run.</summary>
+    private static readonly string[] Parents = ["/", "/tmp", "/home", "/home/web_user"];
+
+    private static HashSet<string>? _ofRuntime;
+
     public static string Of(string node) => $"{Root}/{node}";
 
+    /// <summary>Erases all that earlier runs have written, also outside their folders. Else a run would not repeat.</summary>
     public static void EraseAll()
     {
-        if (Directory.Exists(Root))
+        var entries = Parents.Where(Directory.Exists).SelectMany(Directory.GetFileSystemEntries).ToList();
+        _ofRuntime ??= [.. entries];
+        foreach (var path in entries.Except(_ofRuntime).Where(_ => OperatingSystem.IsBrowser()))
         {
-            Directory.Delete(Root, recursive: true);
+            if (Directory.Exists(path))
+            {
+                Directory.Delete(path, recursive: true);
+            }
+            else
+            {
+                File.Delete(path);
+            }
         }
     }
 

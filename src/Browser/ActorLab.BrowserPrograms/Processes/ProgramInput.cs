@@ -10,6 +10,9 @@ internal sealed class ProgramInput
 
     public bool IsAwaited => _waiting.Count > 0;
 
+    /// <summary>A line that was typed before the program asked for it; null if there is none.</summary>
+    public string? Ahead => _typed.TryPeek(out var line) ? line : null;
+
     public Task<string?> NextLine()
     {
         if (_typed.TryDequeue(out var line))

@@ -14,11 +14,6 @@ namespace ActorLab.BrowserPrograms;
 /// <summary>One process of a reader's program, with its own static fields, environment, folder and console.</summary>
 internal sealed class ProgramProcess
 {
-    /// <summary>In the output, a line that the reader has typed has this level, and follows the prompt.</summary>
-    public const string TypedLevel = "typed";
-
-    public const string Prompt = "> ";
-
     private const string NoArguments = "It got no arguments: \"commandLineArgs\" in Properties/launchSettings.json gives it some.";
 
     private static ProgramProcess? _entered;
@@ -29,6 +24,7 @@ internal sealed class ProgramProcess
     private readonly SystemSettings _settings;
     private readonly OwnLog _log;
     private readonly StaticFields _statics;
+    private readonly Prompts _prompts;
 
     /// <summary>Ends when the process does, if that is before its <c>Main</c> returns.</summary>
     private readonly TaskCompletionSource _exit = new();
@@ -48,6 +44,7 @@ internal sealed class ProgramProcess
         _settings = settings;
         _log = log;
         _statics = new() { HashSalt = Dice.Scramble(Dice.Fold($"{cluster.Setup.Seed} {node.Name} {cluster.Loop.Micros}")) };
+        _prompts = new Prompts(program.Typed);
         Start = start;
         Agent = new TabAgent(node, start, program);
         Variables = new(start.Manifest.Environment) { ["ACTORLAB_NODE"] = Name, ["TMPDIR"] = $"{Folder}/tmp" };
@@ -115,12 +112,16 @@ internal sealed class ProgramProcess
     public Task<string?> NextLine()
     {
         _log.Flush(Name);
+        _prompts.Ask(_log.Printed, Name);
+        _prompts.Answer(Input.Ahead);
         return Input.NextLine();
     }
 
     public void Type(string line)
     {
-        _log.Add(Name, TypedLevel, Prompt + line);
+        _log.Add(Name, "typed", $"> {line}");
+        _log.AddPrinted(Name, PrintedAs.Typed, line);
+        _prompts.Answer(Input.IsAwaited ? line : null);
         _cluster.Loop.Post(_node.Process, new Action(() => Input.Add(line)));
     }
 

@@ -12,18 +12,19 @@ internal static class ProgramSpec
 {
     /// <param name="run">It is saved up to the moment that is shown.</param>
     /// <param name="program">What ran.</param>
-    /// <param name="output">What that has printed so far; null for a cluster that the lab has arranged.</param>
+    /// <param name="printed">What that has printed so far; null for a cluster that the lab has arranged.</param>
     /// <param name="request">Has the program's <c>files</c>, and <c>xunit</c>.</param>
-    public static JsonObject Answer(ClusterRun run, LoadedProgram program, OwnLog? output, JsonNode request)
+    public static JsonObject Answer(ClusterRun run, LoadedProgram program, PrintedRuns? printed, JsonNode request)
     {
         var xunit = RunSpec.XunitIn(request);
         var files = request.Files("files");
         var leftOut = new List<string>();
-        var declarations = output is null
-            ? SimulatedSpec.Write(run, program, leftOut)
-            : PrintedSpec.Write(run, program, output, files, leftOut);
+        var secrets = new SpecSecrets(files, run.Settings, program, printed?.Typed.Select(line => line.Text) ?? []);
+        var declarations = printed is null
+            ? SimulatedSpec.Write(run, program, secrets, leftOut)
+            : new PrintedSpec(run, printed, secrets, leftOut).Write(program, files);
 
-        var needs = output is null ? $"the package {xunit.Kit}" : "the test project that comes with it";
+        var needs = printed is null ? $"the package {xunit.Kit}" : "the test project that comes with it";
         List<string> lines = [$"// Saved from a run in ActorLab. It needs {needs} and xunit {xunit.Number}."];
         var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => verdict.Name);
         if (string.Join(", ", broken) is not "" and var names)
@@ -32,9 +33,9 @@ internal static class ProgramSpec
             lines.Add("// The spec has its own order of messages, so see it fail before you fix the code.");
         }
 
-        lines.AddRange(leftOut.Distinct().Select(what => $"// Left out: {Literals.Printable(what)}."));
+        lines.AddRange(leftOut.Distinct().Select(what => $"// Left out: {Literals.Printable(secrets.Hide(what))}."));
         var text = string.Join('\n', [.. lines, declarations, ""]);
-        var project = SpecProject.FilesOf(text, files, program, xunit, isSimulated: output is null);
+        var project = SpecProject.FilesOf(text, secrets.Files, program, xunit, isSimulated: printed is null);
         return new JsonObject
         {
             ["name"] = SpecProject.Name,

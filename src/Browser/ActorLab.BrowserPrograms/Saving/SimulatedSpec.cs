@@ -17,8 +17,9 @@ internal static class SimulatedSpec
 
     /// <param name="run">It is saved up to the moment that is shown.</param>
     /// <param name="program">What ran.</param>
+    /// <param name="secrets">Masks its settings, arguments and environment.</param>
     /// <param name="leftOut">Gets what the test cannot repeat.</param>
-    public static string Write(ClusterRun run, LoadedProgram program, List<string> leftOut)
+    public static string Write(ClusterRun run, LoadedProgram program, SpecSecrets secrets, List<string> leftOut)
     {
         // A simulation's time begins with its clients, and it ends the faults itself.
         var moments = run.Now.Path().TakeWhile(moment => moment.Akka.Program?.Clients < ClientsPhase.Finishing).ToList();
@@ -28,7 +29,7 @@ internal static class SimulatedSpec
         leftOut.AddRange(moments.Select(moment => moment.Command).OfType<string>().Where(line => hasScenario || !ShowsAsFault(line)));
         var schedule = hasScenario ? [] : ScheduleOf(moments[^1].Recorded, began, NodeId.Range(nodes).ToSet(), leftOut);
 
-        List<string> arguments = ["--faults", "none", "--runs", $"{Runs}", .. SettingsOf(run.Settings, leftOut)];
+        List<string> arguments = ["--faults", "none", "--runs", $"{Runs}", .. SettingsOf(run.Settings, secrets, leftOut)];
         if (!hasScenario)
         {
             var time = schedule.Select(fault => fault.At + Afterwards).Append(TimeSpan.FromMicroseconds(moments[^1].Time - began)).Max();
@@ -37,7 +38,7 @@ internal static class SimulatedSpec
 
         var description = program.Manifest is { } manifest ? $"global::{manifest.Type.Replace('+', '.')}" : "SavedNodes";
         var missed = run.Now.Verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken).ToList() is [{ Name: AnswerCheck.Name }];
-        var words = string.Join(", ", arguments.Select(Literals.Quote));
+        var words = string.Join(", ", arguments.Select(secrets.ExpressionOf));
         return $$"""
             using ActorLab.Testing;
             using Xunit;
@@ -50,7 +51,7 @@ internal static class SimulatedSpec
                     var run = await LabTest.Simulate<{{description}}>({{words}}{{(schedule.IsEmpty ? "" : ", \"--plan\", plan")}});
                     run.RequireHolds();{{(missed ? CannotCheck : "")}}
                 }
-            }{{(program.Manifest is null ? DescriptionOf(program.Nodes[0], nodes) : "")}}
+            }{{(program.Manifest is null ? DescriptionOf(program.Nodes[0], nodes, secrets) : "")}}
             """;
     }
 
@@ -109,23 +110,22 @@ internal static class SimulatedSpec
             """";
     }
 
-    /// <summary>Secrets are masked, as in a link.</summary>
-    private static IEnumerable<string> SettingsOf(NodeSettings settings, List<string> leftOut)
+    private static IEnumerable<string> SettingsOf(NodeSettings settings, SpecSecrets secrets, List<string> leftOut)
     {
         var ofNodes = settings.Used.Where(setting => setting.Node is not null).Select(setting => setting.Key).ToList();
         leftOut.AddRange(ofNodes.Select(key => $"the setting {key}"));
-        return (settings.ForLink ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(" = ", 2))
+        return secrets.Settings.Select(line => line.Split(" = ", 2))
             .Where(pair => !ofNodes.Contains(pair[0])).SelectMany(pair => new[] { "--settings", $"{pair[0]}={pair[1]}" });
     }
 
-    private static string DescriptionOf(NodeStart start, int nodes)
+    private static string DescriptionOf(NodeStart start, int nodes, SpecSecrets secrets)
     {
         var project = Literals.Quote(LoadedProgram.NameOf(start.Program));
         var arguments = start.Manifest.Arguments.Length == 0
             ? ""
-            : $".WithArguments({string.Join(", ", start.Manifest.Arguments.Select(Literals.Quote))})";
-        var variables = start.Manifest.Environment
-            .Select(pair => $".WithEnvironment({Literals.Quote(pair.Key)}, {Literals.Quote(pair.Value)})");
+            : $".WithArguments({string.Join(", ", secrets.ArgumentsOf(start).Select(secrets.ExpressionOf))})";
+        var variables = secrets.EnvironmentOf(start)
+            .Select(pair => $".WithEnvironment({Literals.Quote(pair.Key)}, {secrets.ExpressionOf(pair.Value)})");
         return $$"""
 
 

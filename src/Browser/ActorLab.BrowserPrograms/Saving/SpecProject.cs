@@ -9,11 +9,12 @@ internal static class SpecProject
 {
     public const string Name = "SavedProgramSpec";
 
-    /// <summary>A program runs from its own output folder, because the test project's has other libraries and settings.</summary>
+    /// <summary>A program runs from a copy of its own folders, because the test project has other libraries and settings.</summary>
     private const string ListOfPrograms = """
 
           <Target Name="ListPrograms" AfterTargets="Build">
-            <WriteLinesToFile File="$(OutDir)programs.txt" Lines="@(BuiltProgram)" Overwrite="true" />
+            <WriteLinesToFile File="$(OutDir)programs.txt" Overwrite="true"
+                              Lines="@(BuiltProgram->'%(FullPath)|%(MSBuildSourceProjectFile)')" />
           </Target>
         """;
 
@@ -47,6 +48,10 @@ internal static class SpecProject
         }
 
         var packages = xunit.PackageReferences.Where(package => isSimulated || !package.Contains(xunit.Kit, StringComparison.Ordinal));
+        if (!isSimulated)
+        {
+            packages = packages.Concat(AddSandbox(files, program));
+        }
 
         // A program may have opened its internal types to the name under which the lab builds its description.
         files[$"{Name}.csproj"] = $"""
@@ -67,6 +72,23 @@ internal static class SpecProject
 
             """;
         return files;
+    }
+
+    /// <summary>Adds the code that starts a program and keeps it from all that is real.</summary>
+    /// <returns>The packages that this needs.</returns>
+    private static IEnumerable<string> AddSandbox(Dictionary<string, string> files, LoadedProgram program)
+    {
+        var assembly = typeof(SpecProject).Assembly;
+        foreach (var name in assembly.GetManifestResourceNames().Where(name => name.StartsWith("Sandbox/", StringComparison.Ordinal)))
+        {
+            using var reader = new StreamReader(assembly.GetManifestResourceStream(name)!);
+            files[name] = reader.ReadToEnd();
+        }
+
+        (string Name, string Version)[] ofStores = [("Akka.Persistence.Sql", "1.5.73"), ("Microsoft.Data.Sqlite", "10.0.15")];
+        var hasStores = program.Uses("Akka.Persistence") || program.Uses("Akka.Cluster.Sharding") || program.Uses("Akka.Cluster.Hosting");
+        return (hasStores ? ofStores : []).Prepend((Name: "Mono.Cecil", Version: "0.11.6"))
+            .Select(package => $"""<PackageReference Include="{package.Name}" Version="{package.Version}" />""");
     }
 
     /// <summary>Only a file that is run by itself may have <c>#:</c> directives. They become comments, so no line moves.</summary>

@@ -5,8 +5,8 @@ using Mono.Cecil.Rocks;
 namespace ActorLab.Playground;
 
 /// <summary>
-/// Rewrites a reader's actors so that they call the cluster's <c>CodeGuard</c> when they enter a method, repeat a loop, may block, or
-/// start a thread. The compiler's worker does not have that class, so it is referred to by name.
+/// Rewrites a reader's actors so that they call the cluster's <c>CodeGuard</c> when they enter a method, repeat a loop, may block, start
+/// a thread, or read a clock or a fact of the machine. The compiler's worker does not have that class, so it is referred to by name.
 /// </summary>
 internal static class GuardCalls
 {
@@ -73,12 +73,31 @@ internal static class GuardCalls
         }
 
         body.SimplifyMacros();
+        foreach (var read in body.Instructions.Where(instruction => isGuarded && ReadsFactOfMachine(instruction)).ToList())
+        {
+            var fact = ((MethodReference)read.Operand).ReturnType;
+            var vary = new MethodReference("Vary", fact, guard) { Parameters = { new(fact) } };
+            body.GetILProcessor().InsertAfter(read, Instruction.Create(OpCodes.Call, vary));
+        }
+
         foreach (var (before, check, place) in calls)
         {
             var called = new MethodReference(check, types.Void, guard) { Parameters = { new(types.String), new(types.Int32) } };
             Rewriting.CallBefore(body.GetILProcessor(), before, called, place.Document.Url, place.StartLine);
         }
     }
+
+    private static bool ReadsFactOfMachine(Instruction instruction) =>
+        instruction is { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference method }
+        && (method.DeclaringType.FullName, method.Name)
+            is ("System.Environment", "get_CurrentManagedThreadId" or "get_ProcessId" or "get_ProcessorCount" or "get_WorkingSet")
+            or ("System.Environment", "get_MachineName" or "get_UserName" or "get_ProcessPath")
+            or ("System.Threading.Thread", "get_ManagedThreadId" or "get_Name" or "GetCurrentProcessorId")
+            or ("System.Threading.Tasks.Task", "get_Id")
+            or ("System.Object" or "System.String" or "System.HashCode", "GetHashCode" or "Combine" or "ToHashCode")
+            or ("System.GC", "GetTotalMemory" or "GetTotalAllocatedBytes" or "GetAllocatedBytesForCurrentThread" or "CollectionCount")
+            or ("System.Runtime.InteropServices.RuntimeInformation", "get_OSDescription" or "get_FrameworkDescription")
+            or ("System.Net.Dns", "GetHostName");
 
     private static string? CheckFor(Instruction instruction) => instruction.Operand switch
     {
@@ -88,6 +107,8 @@ internal static class GuardCalls
         MethodReference { Name: "Wait" or "WaitAll" or "WaitAny" or "WaitOne" or "Sleep" or "get_Result" or "GetResult" } => "MayBlock",
         MethodReference { Name: "ReadLine" or "ReadKey" or "Read" or "get_In", DeclaringType.FullName: "System.Console" } => "MayBlock",
         MethodReference method when IsNativeOfEnvironment(method) => "MayBlock",
+        MethodReference { DeclaringType.FullName: "System.Diagnostics.Stopwatch" } => "ReadClock",
+        MethodReference { Name: "get_Now" or "get_UtcNow" or "GetUtcNow" or "get_TickCount" or "get_TickCount64" } => "ReadClock",
         _ => null,
     };
 }

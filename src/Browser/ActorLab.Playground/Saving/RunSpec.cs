@@ -9,7 +9,8 @@ internal static class RunSpec
     /// <param name="algorithms">Its algorithm.</param>
     /// <param name="holders">By scenario, the type that holds the lab's version of the algorithm.</param>
     /// <param name="request">
-    /// May name <c>xunit</c>. If the reader's code runs, it has the <c>kind</c>, the <c>files</c> and the <c>changed</c> paths.
+    /// May name <c>xunit</c>. If the reader's code runs, it has the <c>kind</c>, the <c>files</c>, the lab's
+    /// <c>originals</c> and the <c>changed</c> paths.
     /// </param>
     /// <exception cref="BadInput">No spec can run this, or assert anything about it.</exception>
     public static JsonObject Answer(Run run, AlgorithmSet algorithms, JsonObject holders, JsonNode request)
@@ -26,7 +27,7 @@ internal static class RunSpec
         var verdicts = run.Now.Scene.Standings.Value.ToMap(standing => standing.Name, standing => standing.Verdict);
         var played =
             new PlayedRoles(algorithm, subject, scenario, StepsOf(run, subject), verdicts) { Nodes = run.Setup.Cluster?.Nodes ?? 0 };
-        var files = request.Files("files");
+        var files = RunSources.Masked(request.Files("files"), request.Files("originals"));
         var xunit = XunitIn(request);
         if (kind == CodeKind.Own)
         {

@@ -94,7 +94,8 @@ export async function openAkkaComparison({ setup, branches = [], branch = 0 }, e
   const transport = new RunTransport(leader);
   const sheet = openSheet("The same faults under two settings",
     make("p", {}, `Both run with ${faults || "no fault: make one first, and compare again"}. `,
-      make("span", { class: "hint" }, "A second of outage is one in which a lost request began.")),
+      make("span", { class: "hint" }, "A second of outage is one in which a lost request began. "
+        + "The open run, its link and its spec get the edited settings only when you press Run under Settings.")),
     results, make("div", { class: "pair" }, sides.map(side => side.element)));
   sheet.classList.add("comparison");
   sheet.addEventListener("close", () => {

@@ -88,9 +88,10 @@ export class AkkaPlayer extends HTMLElement {
     this.#settings.opener.addEventListener("click", () => backend.frame && this.#code.show(false));
     const { how, help, questions, nextEvent } = this.#ofCluster;
     const { cluster, side } = this.#view;
-    const menu = moreMenu(button("Share", () => this.#next && openAkkaShare(backend, this.#code, this.#next), { "aria-keyshortcuts": "l" }),
+    const menu = moreMenu(
+      button("Share", () => this.#next && openAkkaShare(backend, this.#code, this.#next, this.#settings), { "aria-keyshortcuts": "l" }),
       questions, this.#settings.opener, make("label", {}, "Speed ", transport.speed), cluster.fieldsOpener, cluster.rarerActions,
-      button("Save as spec", () => openSpec(backend, () => backend.application())),
+      button("Save as spec", () => openSpec(backend, () => backend.application(), this.#hasUnrunChanges)),
       button("What is real here?", () => this.#explain()), help, this.#plainHelp);
     const newProgram = make("a", { href: "#new", class: "new-program", click: this.#beginProgram.bind(this) }, "New program");
     put(this.bar, this.#title, make("div", { class: "buttons" }, newProgram, menu));
@@ -110,6 +111,10 @@ export class AkkaPlayer extends HTMLElement {
     backend.onProgress = text => say(this.#progress, text);
     backend.busy.add(isBusy => { this.ariaBusy = String(isBusy); });
     backend.frames.add(frame => this.#show(frame));
+  }
+
+  get #hasUnrunChanges() {
+    return !this.#code.runsWhatIsShown || Boolean(this.#next && this.#settings.differsFrom(this.#next.setup));
   }
 
   /** Leaves the open run. */

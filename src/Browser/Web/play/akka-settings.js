@@ -55,6 +55,12 @@ export class AkkaSettings extends HTMLElement {
     return this.#text;
   }
 
+  /** @param {Setup} setup Tells whether the reader has changed the text or a number since that ran. Compare does not run them. */
+  differsFrom({ hocon, values }) {
+    const hasOtherText = this.#text !== undefined && this.#text !== (hocon ?? this.#firstText);
+    return hasOtherText || [...this.#numbers.querySelectorAll("input")].some(input => input.valueAsNumber !== values?.[input.name]);
+  }
+
   /**
    * @param {Setup} setup
    * @param {boolean} isShown

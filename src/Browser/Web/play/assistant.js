@@ -121,11 +121,6 @@ export class Assistant {
     return await this.#sendWhenIdle({ ...text, ...question }, () => work === this.#work && isWanted());
   }
 
-  /** @type {(files: Record<string, string>) => Promise<import("./types.js").SecretLine[]>} */
-  async findSecrets(files) {
-    return (await this.#send({ do: "secrets", files })).lines;
-  }
-
   #dropChecks() {
     clearTimeout(this.#timer);
     return ++this.#turn;

@@ -112,11 +112,6 @@ export class CodePanel extends HTMLElement {
     return assembly ? { kind, assembly, task: kind === "exercise" ? name : undefined, needsExtras: this.#assistant.hasExtras } : undefined;
   }
 
-  /** @param {Record<string, string>} files Gives their lines that look like secrets. */
-  findSecrets(files) {
-    return this.#assistant.findSecrets(files);
-  }
-
   /** @param {import("./types.js").Mistake[]} mistakes Errors are listed first. A subclass may have added other results, which stay. */
   #showMistakes(mistakes) {
     this.sources.underline(mistakes);

@@ -31,11 +31,11 @@ function troublesOf({ frame, scenario }) {
   return found.length > 0 ? fenced([...found, ...ending].join("\n")) : "The playground has found nothing so far. Say here what you expected.";
 }
 
-/** @param {Backend} backend A move of a watched run is a time in microseconds, and perhaps a command. */
-function stepsOf({ frame, moves }) {
+/** @type {(backend: Backend, link: Link) => string[]} A move of a watched run is a time in microseconds, and perhaps a command. */
+function stepsOf({ frame, moves }, { saved }) {
   const play = frame?.play;
   if (play?.saved.setup.steered) return moves.slice(1);
-  return (play?.saved.branches?.[play.branch] ?? []).map(move => move.match(/^@(\d+) (.+)/s))
+  return (saved?.branches?.[play?.branch ?? 0] ?? []).map(move => move.match(/^@(\d+) (.+)/s))
     .flatMap(match => match && Number(match[1]) <= (frame?.now ?? 0) ? [`${(Number(match[1]) / 1e6).toFixed(3)} s  ${match[2]}`] : []);
 }
 
@@ -55,7 +55,7 @@ function subjectOf({ about, frame }, { saved, folder }) {
 
 /** @type {(backend: Backend, link: Link) => string[]} */
 function faultsOf(backend, { saved }) {
-  const steps = stepsOf(backend);
+  const steps = stepsOf(backend, { saved });
   const shown = steps.length > MAX_STEPS ? [...steps.slice(0, MAX_STEPS), "… and more, which the link has"] : steps;
   const parts = (saved?.setup.faults ?? "none") === "none" ? [] : ["Random faults, which the seed above decides."];
   if (steps.length > 0) parts.push(fenced(shown.join("\n")));

@@ -3,9 +3,7 @@ import { openSheet } from "../base/dialogs.js";
 import { button, download, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { filePicker } from "./files.js";
-import { issueFor } from "./issue.js";
-import { addressOf } from "./links.js";
-import { takeAlong } from "./take-along.js";
+import { maskedLink, takeRunAlong } from "./masked-link.js";
 
 /** @typedef {import("./engine-backend.js").EngineBackend} Backend */
 
@@ -20,25 +18,20 @@ async function saveSchedule(backend, note) {
   }
 }
 
-/**
- * The ways in which the open run can be taken along.
- * @param {Backend} backend
- * @param {import("./types.js").Link} link
- * @param {boolean} [hasSecrets] The link masks some. The program may have printed them, in any form.
- */
-export function takeRunAlong(backend, link, hasSecrets) {
-  const part = /** @type {Element} */ (document.querySelector("main > :not([hidden]) > run-view"));
-  const play = () => link.saved?.setup.steered || backend.playback.play();
-  const title = document.title.replace(/ · .*/, "");
-  return takeAlong(addressOf(link), { title, part, hasSecrets, issueOf: issueFor(backend, link, hasSecrets), play });
+/** @type {(backend: Backend, link: import("./types.js").Link, originals?: Record<string, string>) => Promise<unknown>} */
+async function linkOf(backend, link, originals) {
+  if (!link.edits) return await takeRunAlong(backend, link); // The tokens and keys of algorithms are no secrets.
+  backend.engine.packs.add("whole"); // The lean pack has no masker.
+  const { field, list } = await maskedLink(backend, link, { ask: request => backend.engine.ask(request, { seconds: 60 }), originals });
+  return [field, list];
 }
 
 /** @type {(backend: Backend, source: import("./code.js").RunCode, hidesFigure: boolean) => Promise<void>} */
-export async function openShare(backend, { toShare: code, runsWhatIsShown }, hidesFigure) {
+export async function openShare(backend, { toShare: code, runsWhatIsShown, work }, hidesFigure) {
   backend.pause();
   const { saved } = backend;
   const note = make("p", { "aria-live": "polite" });
-  const link = await takeRunAlong(backend, { saved, hidesFigure, ...code });
+  const link = await linkOf(backend, { saved, hidesFigure, ...code }, work?.originals);
   openSheet("Share this run",
     make("p", {}, `The link holds the settings and the steps of all branches${code.edits ? ", and your code" : ""}. No server keeps any of it.`),
     saved && !runsWhatIsShown && make("p", { class: "warn" }, "Your last changes have not run, so the link lacks them. Press Run first."),

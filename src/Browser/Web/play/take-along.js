@@ -12,12 +12,13 @@ import { pack } from "./packing.js";
  * @typedef {object} Subject
  * @property {string} title
  * @property {Element} part Of the page, which its pictures show.
- * @property {boolean} [hasSecrets] Then that part may show them.
+ * @property {(texts: string[]) => Promise<string[]>} [mask] Given if the link masks secrets, which that part may show.
  * @property {(address: string) => string} [issueOf] Its report in Markdown.
  * @property {() => void} [play] Sets it going, when a recording begins.
  */
 
-const SECRETS_MAY_SHOW = "What the program has printed may repeat a masked secret, so an embed and an issue leave it out. Pictures and videos show it.";
+const SECRETS_MAY_SHOW = "What the program has printed may repeat a masked secret. So an embed and an issue leave it out, a picture masks it, "
+  + "and there is no video.";
 
 /** @type {(label: string, text: string, kind: string) => HTMLElement} */
 function copyField(label, text, kind) {
@@ -28,16 +29,29 @@ function copyField(label, text, kind) {
   return make("div", { class: "head" }, field, button("Copy", copy, { "class": "primary", "aria-label": `Copy the ${label.toLowerCase()}` }), copied);
 }
 
+/** @type {(subject: Subject) => Promise<SVGElement>} */
+async function maskedPictureOf({ part, mask }) {
+  const picture = pictureOf(part);
+  const labels = [...picture.querySelectorAll("text, title")];
+  const masked = await mask?.(labels.map(label => label.textContent ?? "")) ?? [];
+  for (const [place, text] of masked.entries()) {
+    if (text === labels[place].textContent) continue;
+    labels[place].textContent = text;
+    labels[place].removeAttribute("textLength");
+  }
+  return picture;
+}
+
 /** @type {(address: string, subject: Subject) => Promise<string>} */
-async function embedOf(address, { title, part, hasSecrets }) {
-  const letters = await pack({ title, picture: hasSecrets ? "" : fileOf(pictureOf(part)), fragment: new URL(address).hash.slice(1) });
+async function embedOf(address, { title, part, mask }) {
+  const letters = await pack({ title, picture: mask ? "" : fileOf(pictureOf(part)), fragment: new URL(address).hash.slice(1) });
   const src = `${new URL("embed.html", address)}#1/${letters}`;
   return make("iframe", { src, title, style: "width: 100%; height: 800px; border: 0", loading: "lazy", allow: "clipboard-write" }).outerHTML;
 }
 
 /** @type {(address: string, subject: Subject) => unknown[]} */
 function waysOf(address, subject) {
-  const { title, part, hasSecrets, issueOf, play } = subject;
+  const { title, part, mask, issueOf, play } = subject;
   const name = title.toLowerCase().replace(/[^\p{L}\d]+/gu, "-").replace(/^-|-$/g, "") || "run";
   const result = make("div", { class: "stack", role: "status" });
   const isLocal = ["localhost", "127.0.0.1", "[::1]"].includes(location.hostname);
@@ -62,13 +76,13 @@ function waysOf(address, subject) {
   return [
     copyField("Link", address, "link-field"),
     isLocal && make("p", { class: "hint" }, "This playground runs on your machine, so others can open its addresses only on their own."),
-    hasSecrets && make("p", { class: "warn" }, SECRETS_MAY_SHOW),
+    mask && make("p", { class: "hint" }, SECRETS_MAY_SHOW),
     make("div", { class: "buttons" },
       way("Embed", async () => copyField("HTML", await embedOf(address, subject), "text-field")),
       issueOf && way("Copy as an issue", () => offerIssue(issueOf(address))),
-      way("Save as SVG", () => download(`${name}.svg`, fileOf(pictureOf(part)))),
-      way("Save as PNG", async () => download(`${name}.png`, await pngOf(pictureOf(part)))),
-      canFilm() && closingButton("Record a video", record)),
+      way("Save as SVG", async () => download(`${name}.svg`, fileOf(await maskedPictureOf(subject)))),
+      way("Save as PNG", async () => download(`${name}.png`, await pngOf(await maskedPictureOf(subject)))),
+      !mask && canFilm() && closingButton("Record a video", record)),
     result,
   ];
 }

@@ -8,7 +8,6 @@
  * @typedef {{holds?: boolean, sentence: string, way: string[], values: string[]}} Answer What the checker found.
  * @typedef {{file: string, line: number, column: number, endLine: number, endColumn: number, text: string, isWarning?: boolean,
  *   id?: string}} Mistake
- * @typedef {{file: string, line: number, masked: string}} SecretLine How a line, counted from 1, reads with its secrets masked.
  * @typedef {{kind: string, assembly: string, task?: string, needsExtras?: boolean}} Compiled
  *
  * @typedef {{name: string, goal: string, property: string, watched: Setup, steered?: Setup, solution?: string[]}} Puzzle

@@ -19,8 +19,11 @@ function partsOf({ name, text, saveProject }) {
   return [buttons, note, source];
 }
 
-/** @param {(xunit: string) => Promise<Spec>} write Writes the spec for a major version of xunit. */
-export async function openSpecSheet(write) {
+/**
+ * @param {(xunit: string) => Promise<Spec>} write Writes the spec for a major version of xunit.
+ * @param {string} [warning]
+ */
+export async function openSpecSheet(write, warning) {
   const body = make("div", { class: "stack" }, "Writing the spec…");
   const result = make("div", { class: "stack" });
   const version = /** @type {HTMLSelectElement} */ (make("select", { name: "xunit", change: () => rewrite() },
@@ -41,7 +44,7 @@ export async function openSpecSheet(write) {
     put(body,
       make("p", {}, "This xunit test repeats the operations and faults so far on real Akka.NET nodes, and asserts the properties. "
         + "Its first lines name any step that it leaves out."),
-      make("label", {}, "Write it for ", version), result);
+      warning && make("p", { class: "warn" }, warning), make("label", {}, "Write it for ", version), result);
   } catch (error) {
     put(body, refusalOf(error));
   }

@@ -45,6 +45,7 @@ public sealed class SecretsTests
     [InlineData("""["Password"] = "x\"1", Add("X-Api-Key", "x1")""", """["Password"] = "***", Add("X-Api-Key", "***")""")]
     [InlineData("""{\"clientSecret\":\"x1\"} pwd: "cut sh...""", """{\"clientSecret\":\"***\"} pwd: "***""")]
     [InlineData("Login { User = ann, PasswordHash = x 1 }", "Login { User = ann, PasswordHash = *** }")]
+    [InlineData("db.password    = x1\nmax-tokens = 100000", "db.password    = ***\nmax-tokens = 100000")]
     [InlineData("<Password>x1</Password> --arg=--token --arg=x1", "<Password>***</Password> --arg=--token --arg=***")]
     [InlineData("redis:6379,password=x1,ssl=true", "redis:6379,password=***,ssl=true")]
     [InlineData("redis://:x1@r amqp://me:cut...", "redis://:***@r amqp://me:***...")]
@@ -79,7 +80,7 @@ public sealed class SecretsTests
     [InlineData("Logging:DefaultLogLevel", null)]
     [InlineData("cache:orders", null)]
     public void A_password_of_letters_is_known_after_a_user(string value, string? secret) =>
-        Assert.Equal(secret, SecretSpellings.PartsOf("UPSTREAM", value).SingleOrDefault());
+        Assert.Equal(secret, SecretParts.Of("UPSTREAM", value).SingleOrDefault());
 
     [Fact]
     public void A_setting_among_the_arguments_is_no_secret() =>

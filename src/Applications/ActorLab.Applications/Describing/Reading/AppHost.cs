@@ -152,7 +152,7 @@ internal sealed partial class AppHost(string path, UsersRepository repository)
         if (call.Method is "AddParameter")
         {
             // Without a value here, it comes from the AppHost's own settings or secrets.
-            var isSecret = $"{call.Argument(3, "secret")}" is not ("" or "false") || SecretSpellings.PartsOf(name, "any text").Count > 0;
+            var isSecret = $"{call.Argument(3, "secret")}" is not ("" or "false") || SecretNames.Of(name) != Secrecy.None;
             return new(name) { Value = isSecret ? Password : TextOf(call, 1, "value") ?? Password };
         }
 

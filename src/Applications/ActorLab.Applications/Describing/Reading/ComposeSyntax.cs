@@ -26,7 +26,7 @@ internal static partial class ComposeSyntax
                 ("", _) => "$",
                 (_, "+") => "",
                 ("PWD", _) => folder,
-                _ when SecretSpellings.PartsOf(name, "any text").Count > 0 => Secrets.Masked,
+                _ when SecretNames.Of(name) != Secrecy.None => Secrets.Masked,
                 (_, "-") when depth < MaxNesting => Interpolate(match.Groups["rest"].Value, depth + 1),
                 _ => null,
             };
@@ -68,7 +68,7 @@ internal static partial class ComposeSyntax
     private static (string, ComposeValue) OrInherited((string Name, ComposeValue Value) variable) => variable switch
     {
         { Value: { Text: not null } or { IsReset: true } } => variable,
-        var (name, _) when SecretSpellings.PartsOf(name, "any text").Count > 0 => (name, new() { Text = Secrets.Masked }),
+        var (name, _) when SecretNames.Of(name) != Secrecy.None => (name, new() { Text = Secrets.Masked }),
         var (name, _) => (name, new() { Text = "", Unset = [name] }),
     };
 

@@ -104,7 +104,7 @@ internal sealed class SourceConstants
         }
 
         var text = found is [var only] ? Evaluate(only.Value) : null;
-        Secrets.AddRange(SecretSpellings.PartsOf(name, text ?? ""));
+        Secrets.AddRange(SecretParts.Of(name, text ?? ""));
         return text;
     }
 

@@ -28,7 +28,7 @@ internal sealed partial class SecretValues
         Given = [.. given.Distinct()];
         _forms =
         [
-            .. Given.Where(value => value.Length >= MinLetters && !Usual.Contains(value, StringComparer.OrdinalIgnoreCase))
+            .. Given.Where(value => value.Length >= MinLetters && !IsUsual(value))
                 .SelectMany(FormsOf).Where(form => form.Length >= MinLetters),
         ];
         var pieces = from form in _forms
@@ -38,6 +38,8 @@ internal sealed partial class SecretValues
     }
 
     public IReadOnlyList<string> Given { get; }
+
+    public static bool IsUsual(string value) => Usual.Contains(value, StringComparer.OrdinalIgnoreCase);
 
     /// <returns>Places that may overlap, in any order.</returns>
     public IEnumerable<(int Start, int End)> In(string text) => _forms.Count == 0 ? []
@@ -49,7 +51,8 @@ internal sealed partial class SecretValues
         string[] base64 = [Convert.ToBase64String(bytes), .. Enumerable.Range(0, 3).Select(skipped => InsideBase64(bytes[skipped..]))];
         return
         [
-            value, value.ReplaceLineEndings(" "), .. value.Split(['\r', '\n'], StringSplitOptions.TrimEntries), SafeText.Escape(value),
+            value, value.ToUpperInvariant(), value.ToLowerInvariant(), value.ReplaceLineEndings(" "),
+            .. value.Split(['\r', '\n'], StringSplitOptions.TrimEntries), SafeText.Escape(value),
             JsonSerializer.Serialize(value)[1..^1], SafeText.Escape(value.Replace(@"\", @"\\").Replace("\"", "\\\"")),
             value.Replace("'", "''"), value.Replace("'", @"'\''"), WebUtility.HtmlEncode(value),
             Uri.EscapeDataString(value), WebUtility.UrlEncode(value), Uri.UnescapeDataString(value),

@@ -5,8 +5,10 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>
-/// The one place that masks secrets. Whatever writes a file that people share, or shortens a text for one, asks <see cref="OfProcess"/>
-/// first. It knows the <see cref="SecretValues"/> that the application was given, and the <see cref="SecretSpellings"/> of all others.
+/// The masker. Each thing that a program is given is a <see cref="SecretSource"/>, which finds its secrets by its structure. Where those
+/// things leave the machine, as in a link or a spec, <see cref="MaskedSources"/> puts stand-ins into them. What the program prints has no
+/// structure, so this class searches it for the <see cref="SecretValues"/> that were found, and for the <see cref="SecretSpellings"/> of
+/// all others. Whatever writes a file that people share, or shortens a text for one, asks <see cref="OfProcess"/> first.
 /// </summary>
 internal sealed class Secrets(IEnumerable<string> given)
 {
@@ -44,8 +46,8 @@ internal sealed class Secrets(IEnumerable<string> given)
     /// <summary>Masks first, because a cut can take away what marks a secret.</summary>
     public static string Shorten(string text, int most) => SafeText.Shorten(Hide(text), most);
 
-    /// <summary>Masks these places of a text, which may overlap. Line ends stay.</summary>
-    public static string MaskAt(string text, IEnumerable<(int Start, int End)> places)
+    /// <summary>Masks these places of a text, which may overlap. By default, the line ends in them stay.</summary>
+    public static string MaskAt(string text, IEnumerable<(int Start, int End)> places, bool keepsLines = true)
     {
         var result = new StringBuilder();
         var done = -1;
@@ -58,7 +60,7 @@ internal sealed class Secrets(IEnumerable<string> given)
 
             if (end > done)
             {
-                result.Append('\n', text.AsSpan()[Math.Max(done, start)..end].Count('\n'));
+                result.Append('\n', !keepsLines ? 0 : text.AsSpan()[Math.Max(done, start)..end].Count('\n'));
                 done = end;
             }
         }
