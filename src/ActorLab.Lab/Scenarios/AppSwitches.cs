@@ -25,8 +25,8 @@ internal static class AppSwitches
     private static readonly Option<string> Journal =
         Switches.Choice("--journal", "Whose database the application's journal writes to", Labs, Labs, AppRequest.AsConfigured);
 
-    /// <summary>It was released before connections were refused by default.</summary>
-    private static readonly Option<bool> RefuseConnections = new("--refuse-connections") { Hidden = true };
+    private static readonly Option<bool> RefuseConnections =
+        Switches.Flag("--refuse-connections", "Has no effect, because connections that leave the lab are refused unless they are allowed");
 
     public static Option<string[]> Allow { get; } = new(Allowance.Switch)
     {

@@ -18,7 +18,8 @@ internal sealed class SpecJournal(Config config) : AsyncWriteJournal
     private readonly JournalAccess _access = JournalAccess.Of(Context.System);
 
     /// <summary>Akka names a journal's actor after its plug-in id.</summary>
-    private readonly SharedDatabase _events = JournalAccess.Of(Context.System).JournalOf(Context.Self.Path.Name, config.GetBoolean(IsLocal));
+    private readonly SharedDatabase _events =
+        JournalAccess.Of(Context.System).JournalOf(Context.Self.Path.Name, config.GetBoolean(IsLocal));
 
     public override Task ReplayMessagesAsync(
         IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max,

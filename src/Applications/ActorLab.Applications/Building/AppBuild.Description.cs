@@ -15,8 +15,11 @@ internal sealed partial record AppBuild
     public static async Task<AppManifest> Describe(
         string library, string? type, string shown, IReadOnlyList<string> allowed, CancellationToken stopped)
     {
-        var (hasSucceeded, answer) = await RunDescription(library, type, postgres: "", allowed, DescribeLimit, stopped).ConfigureAwait(false);
-        return hasSucceeded ? AgentJson.Read<AppManifest>(answer) : throw new BadInput($"{shown} cannot be read as a description. {answer}");
+        var (hasSucceeded, answer) = await RunDescription(library, type, postgres: "", allowed, DescribeLimit, stopped)
+            .ConfigureAwait(false);
+        return hasSucceeded
+            ? AgentJson.Read<AppManifest>(answer)
+            : throw new BadInput($"{shown} cannot be read as a description. {answer}");
     }
 
     /// <summary>Has a description fill the lab's PostgreSQL.</summary>
@@ -24,8 +27,9 @@ internal sealed partial record AppBuild
     public static async Task SetUpDatabase(string description, string postgres, IReadOnlyList<string> allowed, CancellationToken stopped)
     {
         var at = description.LastIndexOf('#');
+        string[] reachable = [.. allowed, .. ConnectionStrings.PlacesOf(postgres)];
         var (hasSucceeded, answer) = await RunDescription(
-            description[..at], description[(at + 1)..], postgres, [.. allowed, .. ConnectionStrings.PlacesOf(postgres)], BuildLimit, stopped)
+            description[..at], description[(at + 1)..], postgres, reachable, BuildLimit, stopped)
             .ConfigureAwait(false);
         if (!hasSucceeded)
         {

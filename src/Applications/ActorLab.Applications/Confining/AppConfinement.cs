@@ -36,7 +36,7 @@ internal sealed class AppConfinement(Action<AgentEvent> refused) : IDisposable
 
     public OwnSockets Sockets { get; } = new();
 
-    /// <summary>On Linux, users count on the whole confinement. So a lab that cannot give it starts only if all files are allowed.</summary>
+    /// <summary>On Linux, users count on the whole confinement. Without it, a lab starts only if all files are allowed.</summary>
     /// <exception cref="BadInput">This Linux cannot confine processes.</exception>
     public static void Require(IReadOnlyList<string> allowed)
     {

@@ -5,7 +5,7 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
-/// <summary>The machine's services for the names of hosts and users. A confined process may ask them, because that changes nothing.</summary>
+/// <summary>The machine's services for the names of hosts and users. Asking them changes nothing, so it is allowed.</summary>
 internal sealed class NameService
 {
     private const string Settings = "/etc/resolv.conf";

@@ -1,6 +1,4 @@
 using ActorLab.Agent;
-using ActorLab.Core;
-using ActorLab.Inspection;
 using ActorLab.Lab;
 
 namespace ActorLab.Applications;

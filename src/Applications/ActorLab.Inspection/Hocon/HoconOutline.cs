@@ -1,7 +1,7 @@
 #if !CLUSTER
 using ActorLab.Agent;
-#endif
 using ActorLab.Core;
+#endif
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
 

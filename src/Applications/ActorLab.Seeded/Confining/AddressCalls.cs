@@ -16,7 +16,7 @@ internal static unsafe class AddressCalls
 
     private const int SendTo = 44, SendMessage = 46, SendMessages = 307, Internet = 2, Internet6 = 10;
 
-    /// <summary>The size of <c>struct mmsghdr</c>, which begins with a <c>struct msghdr</c>, and the most that Linux takes of them.</summary>
+    /// <summary>The size of <c>struct mmsghdr</c>, which begins with a <c>struct msghdr</c>, and how many Linux takes.</summary>
     private const int HeaderBytes = 64, MaxParts = 1_024;
 
     /// <summary>Has a filter ask its listener about them, and deny the families whose addresses are not understood here.</summary>
@@ -47,7 +47,9 @@ internal static unsafe class AddressCalls
         };
         var addresses = places?.Where(place => place.Item1 != 0 && (int)place.Item2 > 0)
             .Select(place => call.Read(place.Item1, Math.Min((int)place.Item2, maxAddressBytes))).ToList();
-        return addresses is null || addresses.Contains(null) ? null : [.. addresses.Select(one => Parse(call, one!)).OfType<SocketTarget>()];
+        return addresses is null || addresses.Contains(null)
+            ? null
+            : [.. addresses.Select(one => Parse(call, one!)).OfType<SocketTarget>()];
     }
 
     /// <summary>Such as <c>TCP</c> or <c>UDP</c>, for either version of IP.</summary>
@@ -59,9 +61,8 @@ internal static unsafe class AddressCalls
     }
 
     /// <summary>The number by which Linux lists the call's socket; empty if the caller is gone.</summary>
-    public static string InodeOf(SystemCall call) => Resolve(call.PathFor((int)call.Arguments[0], ""))?.Split('[', ']') is [_, var inode, _]
-        ? inode
-        : "";
+    public static string InodeOf(SystemCall call) =>
+        Resolve(call.PathFor((int)call.Arguments[0], ""))?.Split('[', ']') is [_, var inode, _] ? inode : "";
 
     /// <summary>What a call gets if nobody is at its address: a connection is refused, and a datagram is lost.</summary>
     public static CallAnswer Unheard(SystemCall call) => call.Number switch

@@ -65,7 +65,7 @@ internal sealed class FileDurableStore : UntypedActor, IWithTimers
             && folder.EndsWith(usualName, StringComparison.Ordinal);
     }
 
-    /// <summary>A spec imitates a crash by stopping the actors. Writes that are waiting, or come later, must be lost all the same.</summary>
+    /// <summary>A spec imitates a crash by stopping the actors. Writes that are waiting or come later must be lost anyway.</summary>
     public static void LosePendingWrites(ActorSystem system) => Crashed.AddOrUpdate(system, null);
 
     protected override void OnReceive(object message)
