@@ -25,7 +25,8 @@ internal static class ConsensusGoals
                 .Where(vote => vote is { From: "n3", To: not "n3" })
                 .GroupBy(vote => vote.Message.Term).Any(term => term.DistinctBy(vote => vote.Message.VoteGranted).Count() == 2)),
             Roles("A voter restarts", seen => Leads(seen, "n1") && Leads(seen, "n2"), seen => VotesFor(seen, "n2")),
-            Roles("A split vote", seen => KeepsOwnVote(seen, "n2") && KeepsOwnVote(seen, "n3"), seen => Leaders(seen).Count == 0),
+            Roles("A split vote", seen => Server(seen, "n2").Disk.CurrentTerm == Server(seen, "n3").Disk.CurrentTerm
+                && KeepsOwnVote(seen, "n2") && KeepsOwnVote(seen, "n3"), seen => Leaders(seen).Count == 0),
             Roles("Timers that run", seen => FiveNodes.Skip(1).Any(node => Leads(seen, node))),
             Roles("A confirmed write is lost", seen => Leaders(seen).Exists(leader => !HasRed(leader))),
             Roles("A server that fell behind", seen => Leaders(seen).Exists(leader => !HasRed(leader)), seen => HasRed(Server(seen, "n2"))),
@@ -107,10 +108,10 @@ internal static class ConsensusGoals
     private static bool VotesFor(RolesSeen seen, string candidate) =>
         seen.Sent<RaftMessage.RequestVoteReply>().Any(vote => vote is { From: "n3", Message.VoteGranted: true } && vote.To == candidate);
 
-    /// <summary>Whether it was asked for its vote in a term in which it is a candidate itself.</summary>
+    /// <summary>Whether it was asked for its vote in its present term, in which it is a candidate itself.</summary>
     private static bool KeepsOwnVote(RolesSeen seen, string node) => seen.Turns.Any(turn => turn.Where.Node.Name == node
-        && turn is { Received: RaftMessage.RequestVote request, After: RaftState { Role: ServerRole.Candidate } after }
-        && request.Term == after.Disk.CurrentTerm);
+        && turn is { Received: RaftMessage.RequestVote request, After: RaftState { Role: ServerRole.Candidate } }
+        && request.Term == Server(seen, node).Disk.CurrentTerm);
 
     /// <summary>Whether a voter has refused it, although the request was of the present term and the vote was free.</summary>
     private static bool IsRefusedForItsLog(RolesSeen seen, string candidate) => seen.Turns.Any(turn =>

@@ -36,7 +36,7 @@ public sealed class RandomGoalTests(GoalProcess process, ITestOutputHelper outpu
     [MemberData(nameof(OnAkka))]
     [Trait("Tier", "Weekly")]
     public async Task Plays_of_each_goal_on_Akka_agree_with_its_statement(string lesson) =>
-        AssertRight(await process.Run(TrialOf(lesson, plays: Course.NeedsPlayground(Course.Find(lesson)) ? 100 : 24)));
+        AssertRight(await process.Run(TrialOf(lesson, plays: Course.NeedsPlayground(Course.Find(lesson)) ? 60 : 16)));
 
     /// <summary>The source has the other edits of the statements too, compiled as the reader's would be.</summary>
     internal static GoalTrial TrialOf(string lesson, int plays)

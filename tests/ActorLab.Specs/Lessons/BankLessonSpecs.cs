@@ -14,6 +14,9 @@ public sealed class BankLessonSpecs(Classroom room) : IClassFixture<Classroom>
     public async Task Every_step_comes_true(string lesson) => await Play(await room.Lab("akka"), lesson);
 
     [Fact]
+    public async Task Each_goal_on_persistence_is_reached_by_hand() => await PlayByHand(await room.Lab("akka"), "akka-persistence");
+
+    [Fact]
     public async Task A_fresh_start_erases_the_journal_of_the_bank_and_no_other()
     {
         var lab = await room.Lab("akka");

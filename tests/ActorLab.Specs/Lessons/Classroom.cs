@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ActorLab.Lab;
 using ActorLab.Models;
 using ActorLab.Specs.Processes;
@@ -28,6 +29,26 @@ public sealed class Classroom : IAsyncLifetime
         Assert.Matches(@"End of the lesson: (\d+) of \1 steps came true\.", output);
     }
 
+    /// <summary>Reaches each goal with the moves that its hints name. Only moves are matched with a goal's <c>got</c>.</summary>
+    public static async Task PlayByHand(LabProcess lab, string lesson)
+    {
+        const int maxMoves = 30;
+        await Says(lab, $"lesson start {lesson}", "");
+        for (var state = await StateOf(lab); $"{state["phase"]}" != "finished"; state = await StateOf(lab))
+        {
+            if ($"{state["phase"]}" != "goal")
+            {
+                await Says(lab, "lesson next", "");
+                continue;
+            }
+
+            Assert.True((int)state["goal"]!["moves"]! < maxMoves, $"The hints do not reach the goal: {state}");
+            await Says(lab, "lesson hint", "");
+            var next = (await StateOf(lab))["goal"]!["next"];
+            await Says(lab, $"lesson move {ShellWord.Of($"{next ?? LessonGoal.Wait}")}", "");
+        }
+    }
+
     public static async Task Says(LabProcess lab, string line, string text, int exit = 0)
     {
         var (code, output) = await lab.Pbm(line);
@@ -43,6 +64,8 @@ public sealed class Classroom : IAsyncLifetime
             await (await _lab).DisposeAsync();
         }
     }
+
+    private static async Task<JsonNode> StateOf(LabProcess lab) => JsonNode.Parse((await lab.Pbm("lesson state")).Output)!["lesson"]!;
 
     private static bool IsSharded(Algorithm algorithm) => algorithm.OnCluster.Any(form => form.IsSharded);
 }

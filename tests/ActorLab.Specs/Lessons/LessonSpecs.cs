@@ -53,6 +53,12 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
     [Trait("Tier", "Weekly")]
     public async Task Every_step_comes_true(string lesson) => await Play(await room.Lab("none"), lesson);
 
+    [Theory]
+    [InlineData("stateless-service")]
+    [InlineData("raft-partition")]
+    [Trait("Tier", "Weekly")]
+    public async Task Each_goal_is_reached_by_hand(string lesson) => await PlayByHand(await room.Lab("none"), lesson);
+
     [Fact]
     public Task A_lesson_in_the_checker_finds_its_steps_by_the_words_of_its_own_algorithm() => Every_step_comes_true("paxos");
 

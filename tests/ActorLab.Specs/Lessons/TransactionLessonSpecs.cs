@@ -17,6 +17,10 @@ public sealed class TransactionLessonSpecs(Classroom room) : IClassFixture<Class
     public async Task Every_step_comes_true(string lesson) => await Play(await room.Lab("tx"), lesson);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task Each_goal_on_versions_is_reached_by_hand() => await PlayByHand(await room.Lab("tx"), "mvcc");
+
+    [Fact]
     public async Task A_blocked_write_returns_to_the_prompt_but_holds_up_a_script()
     {
         var lab = await room.Lab("tx");

@@ -76,8 +76,12 @@ internal sealed partial class LessonSession
     {
         var attempt = state.Attempt!;
         var printed = outputs.SelectMany(Observation.LinesOf);
-        List<string> lines = !state.Step.IsForModel ? [line, .. printed] : TakesSteps(CommandLine.Split(line)) ? [.. printed] : [];
-        var awaited = LessonGoal.AwaitedAfter(attempt.AwaitedOf(state.Step.Goal!), lines, state.Values);
+        var words = CommandLine.Split(line);
+        List<string> lines = !state.Step.IsForModel ? [line, .. printed] : TakesSteps(words) ? [.. printed] : [];
+
+        // An edited program runs again from its start, so what an earlier version did no longer counts.
+        var before = words is [ProgramCourse.Name, "edit" or "run", ..] ? state.Step.Goal!.Got : attempt.AwaitedOf(state.Step.Goal!);
+        var awaited = LessonGoal.AwaitedAfter(before, lines, state.Values);
         return state with
         {
             Attempt = attempt with { Moves = attempt.Moves.Add(new GoalMove(line, awaited, undo)), Outlook = null },
