@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using ActorLab.Agent;
 using ActorLab.BrowserCluster;
 using ActorLab.BrowserPrograms;
