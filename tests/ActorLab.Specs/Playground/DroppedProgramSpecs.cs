@@ -39,6 +39,8 @@ public sealed class DroppedProgramSpecs
         var other = await page.RunAndWaitForPopupAsync(() => page.EvaluateAsync("() => { open(location.href); }"));
         await other.Replace("Mine runs.", "Theirs runs.");
         await page.Shows("page-notice", "Another tab has changed Program.cs");
+        await page.ReloadAsync();
+        await page.Shows(".editor", "Mine runs.");
         Assert.Empty(site.Errors);
     }
 

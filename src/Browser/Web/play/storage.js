@@ -15,8 +15,8 @@ class Shelf {
   constructor(name) {
     this.#name = name;
     addEventListener("storage", ({ key }) => {
-      this.#unstored.delete(key ?? "");
-      writes.tell();
+      this.#unstored.delete(key ?? ""); // It would overwrite what the other tab has stored.
+      this.#store();
     });
   }
 

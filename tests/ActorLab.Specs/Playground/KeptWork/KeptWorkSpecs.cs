@@ -49,6 +49,46 @@ public sealed class KeptWorkSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    public async Task A_text_that_was_edited_further_makes_room_in_a_full_storage()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#exercise/mutex");
+        await Write(page, $"// {new string('a', 2000)}");
+        await page.ReloadAsync();
+        await page.Shows(".editor", "aaa");
+        await page.EvaluateAsync(FillStorage);
+        await page.FocusAsync(PlaygroundSteps.SourceText);
+        await page.Keyboard.InsertTextAsync("// further ");
+
+        await (await page.OpenTab(page.Url)).Shows(".editor", "further");
+        await Assertions.Expect(page.Locator(".unkept")).ToBeHiddenAsync();
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    public async Task Watch_returns_to_the_branches_after_Check_and_a_reload()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#raft");
+        await page.Shows(".headline", "leads");
+        await page.Press("Pause");
+        await page.Type("node kill n1");
+        await page.Press("Back");
+        await page.Shows(".headline", "3 of 3 up");
+        await page.Type("node kill n2");
+        var branches = await page.InnerTextAsync(".branches");
+        Assert.Contains("B:", branches, StringComparison.Ordinal);
+
+        await page.Press("Code");
+        await page.Press("Check");
+        await page.Shows(".steered");
+        await page.ReloadAsync();
+        await page.Press("Watch");
+        await Assertions.Expect(page.Locator(".branches")).ToHaveTextAsync(branches, new() { UseInnerText = true, Timeout = 60_000 });
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
     public async Task A_blocked_storage_is_said_and_the_page_still_has_the_versions()
     {
         await using var site = await ServedSite.Start();
