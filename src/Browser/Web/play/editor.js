@@ -3,6 +3,7 @@ import { make } from "../base/dom.js";
 import { helpers, registerHelp } from "./editor-help.js";
 
 /** @typedef {ReturnType<typeof JSON.parse>} Untyped Monaco's own declarations are not part of the site. */
+/** @typedef {Awaited<ReturnType<typeof createEditor>>} Editor */
 
 const HOCON_TOKENS = [[/"(\\.|[^"\\])*"/, "string"], [/(#|\/\/).*/, "comment"], [/[\w.-]+(?=\s*[=:{])/, "keyword"], [/[\w.-]+/, ""]];
 const JSON_TOKENS = [[/"(\\.|[^"\\])*"(?=\s*:)/, "keyword"], [/"(\\.|[^"\\])*"/, "string"], [/\/\/.*/, "comment"], [/[\w.+-]+/, "number"]];

@@ -1,12 +1,12 @@
 // The files of a reader's work in the editor, with the lines that just ran and the compiler's complaints.
 import { button, make } from "../base/dom.js";
-import { createEditor } from "./editor.js";
 import { askForPath, confirmRemoval, firstTextOf, listFiles } from "./file-sheets.js";
 import { FileTabs } from "./file-tabs.js";
 import { index } from "./site.js";
 import { isSource } from "./work.js";
 
 /** @typedef {import("./types.js").Mistake} Mistake */
+/** @typedef {import("./editor.js").Editor} Editor */
 
 export class Sources {
   /** @type {Record<"open" | "rename" | "remove", (path: string) => void>} */
@@ -21,9 +21,9 @@ export class Sources {
   mistakes = [];
   /** @type {import("./work.js").Work | undefined} */
   #work;
-  /** @type {ReturnType<typeof createEditor> | undefined} */
+  /** @type {Promise<Editor> | undefined} */
   #loading;
-  /** @type {Awaited<ReturnType<typeof createEditor>> | undefined} */
+  /** @type {Editor | undefined} */
   #editor;
   /** @type {{file: string, number: number}[]} */
   #ran = [];
@@ -50,7 +50,8 @@ export class Sources {
   /** @returns {Promise<boolean>} Whether it has put a work into the editor that was not there before. */
   async load() {
     const work = this.#work;
-    this.#loading ??= createEditor(this.place, { ...this.#listeners, onChange: text => this.#change(text) }).catch(error => {
+    const listeners = { ...this.#listeners, onChange: this.#change.bind(this) };
+    this.#loading ??= import("./editor.js").then(({ createEditor }) => createEditor(this.place, listeners)).catch(error => {
       this.#loading = undefined;
       throw error;
     });

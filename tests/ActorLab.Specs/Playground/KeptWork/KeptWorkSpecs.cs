@@ -56,7 +56,9 @@ public sealed class KeptWorkSpecs
         await Write(page, $"// {new string('a', 2000)}");
         await page.ReloadAsync();
         await page.Shows(".editor", "aaa");
+        await page.EvaluateAsync("localStorage.setItem('spare', 'x'.repeat(500))");
         await page.EvaluateAsync(FillStorage);
+        await page.EvaluateAsync("localStorage.removeItem('spare')"); // There is room for the edit, but not for a second version.
         await page.FocusAsync(PlaygroundSteps.SourceText);
         await page.Keyboard.InsertTextAsync("// further ");
 

@@ -12,7 +12,7 @@ public sealed class RandomWorkSpecs(ITestOutputHelper output)
 
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "CI")]
-    public Task A_short_session_loses_nothing() => Play(firstSeed: 1, seeds: 1, actions: 24, DesksOfAlgorithms);
+    public Task A_short_session_loses_nothing() => Play(firstSeed: 3, seeds: 1, actions: 24, DesksOfAlgorithms);
 
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
