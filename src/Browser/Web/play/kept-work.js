@@ -87,12 +87,13 @@ function store(version) {
   if (ofBrowser.set(key, text)) return true;
   const versions = allVersions();
   const continued = new Set(versions.map(({ continues }) => continues));
-  const dispensable = versions.filter(old => continued.has(stampOf(old))).reverse();
-  if (dispensable.reduce((sum, old) => sum + (ofBrowser.get(old.key)?.length ?? 0), 0) < text.length) return false;
-  for (const old of dispensable) {
-    ofBrowser.remove(old.key);
-    if (ofBrowser.set(key, text)) return true;
+  const dispensable = versions.filter(old => old.key !== key && continued.has(stampOf(old))).reverse();
+  const texts = new Map(dispensable.map(old => [old.key, ofBrowser.get(old.key) ?? ""]));
+  for (const old of texts.keys()) {
+    ofBrowser.remove(old); // This also tries the refused text again.
+    if (!ofBrowser.isUnstored(key)) return true;
   }
+  for (const [old, oldText] of texts) ofBrowser.set(old, oldText);
   return false;
 }
 
