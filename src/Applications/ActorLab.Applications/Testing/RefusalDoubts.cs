@@ -5,7 +5,7 @@ namespace ActorLab.Applications;
 
 /// <summary>
 /// A program that was kept from its database or its files may crash, fall silent or answer wrongly, so none of that counts against it.
-/// A failure stays if it was complete before the first refusal, or if it is a second instance of an actor, which Akka alone decides.
+/// A failure stays if it was complete before the first refusal, or if it is about where actors live, which no server or file decides.
 /// </summary>
 internal static class RefusalDoubts
 {
@@ -29,7 +29,7 @@ internal static class RefusalDoubts
         return doubted.Verdict == RunVerdict.Broken ? doubted : doubted with { CutShort = WithCause(result.Sentence, first) };
 
         RunFinding Doubt(RunFinding finding) =>
-            finding.Verdict == RunVerdict.Broken && finding.Name != SingleInstanceJudge.Name && !WasComplete(finding)
+            finding.Verdict == RunVerdict.Broken && !IsOfPlacement(finding.Name) && !WasComplete(finding)
                 ? finding with { Verdict = RunVerdict.Undecided, At = null }
                 : finding;
 
@@ -45,11 +45,13 @@ internal static class RefusalDoubts
     /// <param name="verdict">Of a running lab.</param>
     /// <param name="refusals">All so far.</param>
     public static LiveVerdict Apply(LiveVerdict verdict, IReadOnlyList<AgentEvent> refusals) =>
-        verdict.Verdict == RunVerdict.Broken && verdict.Name != SingleInstanceJudge.Name && FirstOf(refusals) is { } first
+        verdict.Verdict == RunVerdict.Broken && !IsOfPlacement(verdict.Name) && FirstOf(refusals) is { } first
             && first.At <= verdict.At
             ? verdict with { Verdict = RunVerdict.Undecided, Sentence = WithCause(verdict.Sentence, first) }
             : verdict;
 
     public static string WithCause(string sentence, AgentEvent refusal) =>
         $"{sentence} A refusal may have caused that. {AllowedEntries.Explain(refusal)}";
+
+    private static bool IsOfPlacement(string check) => check is SingleInstanceJudge.Name or ShardIdJudge.Name;
 }
