@@ -8,7 +8,7 @@ namespace ActorLab.Specs.Seeded;
 [Trait("Tier", "CI")]
 public sealed class VerdictSpecs : IDisposable
 {
-    private const string Unanswered = @"Own Requests Are Answered: While no fault was in force, \d+ of the program's \d+ Asks? .* Forgotten";
+    private const string Unanswered = @"Own Requests Are Answered: While no fault was in force, \d+ of the program's \d+ Ask.* Forgotten";
 
     private static readonly string App = Apps.Verdicts;
 
@@ -63,7 +63,8 @@ public sealed class VerdictSpecs : IDisposable
     }
 
     [Fact]
-    public async Task A_final_check_that_fails_only_briefly_holds() => await Run(0, "simulate", "BriefFailure", "--faults=none", "--time=2s");
+    public async Task A_final_check_that_fails_only_briefly_holds() =>
+        await Run(0, "simulate", "BriefFailure", "--faults=none", "--time=2s");
 
     [Fact]
     [Trait("Tier", "Weekly")]

@@ -68,7 +68,7 @@ internal enum AgentEventKind
     /// <summary>Some of the program's own requests have ended: see <see cref="AskReport"/>.</summary>
     Asked,
 
-    /// <summary>A shard region has started. The text has a line for each of its <see cref="ShardSamples"/>: an entity id and a shard.</summary>
+    /// <summary>A shard region has started. Each line of the text has an entity id and a shard: see <see cref="ShardSamples"/>.</summary>
     Sharded,
 
     /// <summary>The program was kept from something outside the lab. The subject is what, and the text is a <see cref="Reach"/>.</summary>

@@ -95,7 +95,8 @@ internal static class ActorTree
         ChildrenOf(system.SystemGuardian).Where(child => child.Path.Name == name).SelectMany(child => Walk(child, int.MaxValue));
 
     /// <summary>The shard regions that can host shards. Akka ends the name of each other one with "Proxy".</summary>
-    public static IEnumerable<IActorRef> HostingRegions(ExtendedActorSystem system) => Walk(system.SystemGuardian, depth: 2).Where(IsHostingRegion);
+    public static IEnumerable<IActorRef> HostingRegions(ExtendedActorSystem system) =>
+        Walk(system.SystemGuardian, depth: 2).Where(IsHostingRegion);
 
     public static bool IsHostingRegion(IActorRef actor) =>
         TypeOf(actor) == Region && !actor.Path.Name.EndsWith("Proxy", StringComparison.Ordinal);

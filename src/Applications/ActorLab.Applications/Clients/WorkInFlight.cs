@@ -6,7 +6,7 @@ namespace ActorLab.Applications;
 
 /// <summary>
 /// Waits for the work that goes on after the last answer, such as a saga or a retry. A check that ran earlier could see half of it, or
-/// miss what it does wrong. The lab cannot know which timers a program still has, so it waits until no journal has been written for a while.
+/// miss what it does wrong. The lab cannot know which timers a program still has, so it waits until the journals are quiet.
 /// </summary>
 internal static class WorkInFlight
 {

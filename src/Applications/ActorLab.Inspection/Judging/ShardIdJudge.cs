@@ -39,7 +39,8 @@ internal sealed class ShardIdJudge
         var other = _samples.Find(sample => sample.Region == told.Subject && sample.EntityId == entityId && sample.Shard != shard);
         if (other.Host is not null)
         {
-            var sentence = $"The region {told.Subject.Split(' ')[0]} puts the entity {entityId} into the shard {other.Shard} on {other.Host}, "
+            var region = told.Subject.Split(' ')[0];
+            var sentence = $"The region {region} puts the entity {entityId} into the shard {other.Shard} on {other.Host}, "
                 + $"and into {shard} on {host}. So an entity can live on two nodes, or its messages can circle between them. "
                 + "The ShardId of a message extractor must be the same in every process, and string.GetHashCode is not.";
             Failure ??= new RunFinding(Name, Basis.Actors, RunVerdict.Broken, sentence);

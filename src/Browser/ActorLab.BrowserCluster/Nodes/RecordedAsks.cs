@@ -3,7 +3,7 @@ using ActorLab.Applications;
 
 namespace ActorLab.BrowserCluster;
 
-/// <summary>Finds a program's <c>Ask</c>s in the record of its messages. In a tab the lab supplies no provider, and so no promises.</summary>
+/// <summary>Finds a program's <c>Ask</c>s in the record of its messages. In a tab the lab cannot supply the promises.</summary>
 internal sealed class RecordedAsks(ProgramRequests judge)
 {
     private readonly AskWatch _watch = new();

@@ -50,7 +50,8 @@ internal sealed class LastReads(Run run, RunClients clients, Action<string> prog
 
     private async Task<bool> Agree(CancellationToken cancellationToken)
     {
-        var reads = await Task.WhenAll(run.Workload.Last(isFinal: false).Select(call => Read(call, cancellationToken))).ConfigureAwait(false);
+        var calls = run.Workload.Last(isFinal: false);
+        var reads = await Task.WhenAll(calls.Select(call => Read(call, cancellationToken))).ConfigureAwait(false);
         cancellationToken.ThrowIfCancellationRequested();
         return reads.All(read => read.Outcome == Outcome.Ok)
             && reads.GroupBy(read => read.Command, read => read.Reply?.ToString()).All(replies => replies.Distinct().Count() == 1);

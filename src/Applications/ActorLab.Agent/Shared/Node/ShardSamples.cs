@@ -27,10 +27,12 @@ internal static class ShardSamples
         var cell = ((ActorRefWithCell)actor).Underlying;
         foreach (var argument in cell.Props.Arguments)
         {
-            if (argument?.GetType().GetInterface("IMessageExtractor")?.GetMethod("ShardId", [typeof(string), typeof(object)]) is { } shardId)
+            var extractor = argument?.GetType().GetInterface("IMessageExtractor");
+            if (extractor?.GetMethod("ShardId", [typeof(string), typeof(object)]) is { } shardId)
             {
-                var samples = EntityIds.Select(id => ShardOf(id, shardId, argument) is { } shard ? $"{id} {shard}\n" : "");
-                AgentEvent.Tell(AgentEventKind.Sharded, $"{actor.Path.Name} {cell.System.Name} {ActorTree.RoleOf(actor)}", string.Concat(samples));
+                var samples = EntityIds.Select(id => ShardOf(id, shardId, argument!) is { } shard ? $"{id} {shard}\n" : "");
+                var region = $"{actor.Path.Name} {cell.System.Name} {ActorTree.RoleOf(actor)}";
+                AgentEvent.Tell(AgentEventKind.Sharded, region, string.Concat(samples));
             }
         }
     }
