@@ -49,7 +49,7 @@ public sealed class MaskingTests
         { "Properties/launchSettings.json", """{ "profiles": { "a": { "commandLineArgs": "run --password § --fast" } } }""" },
         { "Properties/launchSettings.json", """{ "profiles": { "a": { "commandLineArgs": "--api-key=\"§\"" } } }""" },
         { "Properties/launchSettings.json", """{ "profiles": { "a": { "commandLineArgs": "Db:Password=§ /token §" } } }""" },
-        { "secrets.json", """{ "Anything": "§" }""" },
+        { "secrets.json", """{ "Mail": { "User": "§" } }""" },
         { "App.config", """<a><add key="Password" value="§" /></a>""" },
         { "App.config", """<a><add value='§'  key='smtp:pwd'/></a>""" },
         { "App.config", """<a><add name="Shop" connectionString="Server=db;Password=&quot;§&quot;" /></a>""" },
@@ -106,6 +106,9 @@ public sealed class MaskingTests
     [InlineData("app.conf", "counter.key = visits\npartition-key = Tenant42\nakka.cluster.distributed-data.durable.keys = [\"cart-*\"]")]
     [InlineData("app.conf", "password = ${db.word}\npassword = \"\"\nbypass = always\nkeyboard = qwerty123\nmonkey = banana")]
     [InlineData("app.conf", "class = \"Akka.Persistence.Journal.MemoryJournal2, Akka.Persistence\"\nqueue = order-processing-queue-2024")]
+    [InlineData("app.conf", """akka.actor.serialization-bindings { "Shop.ChangePassword, Shop" = json, "Shop.Token" = json }""")]
+    [InlineData("appsettings.json", """{ "Logging": { "LogLevel": { "Shop.Secrets": "Debug" } }, "PasswordService": "checker" }""")]
+    [InlineData("App.config", """<a type="A.B, A, PublicKeyToken=b77a5c561934e089" publicKeyToken="b77a5c561934e089" />""")]
     [InlineData("appsettings.json", """{ "Tokens": 10, "Port": 8081, "Tenant": "3f2504e0-4f89-11d3-9a0c-0305e82c3301" }""")]
     [InlineData("appsettings.json", """{ "ConnectionStrings": { "Shop": "Data Source=shop.db;Cache=Shared" } }""")]
     [InlineData("appsettings.json", """{ "TokenUrl": "https://login.example/token", "SecretName": "orders" }""")]
@@ -118,6 +121,7 @@ public sealed class MaskingTests
     public void Harmless_values_stay(string path, string text) => Assert.Equal(text, $"{Share(new() { [path] = text })["files"]![path]}");
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void The_labs_own_examples_and_algorithms_have_nothing_to_mask()
     {
         string[] folders = ["docs/examples/Actors", "src/ActorLab.Algorithms", "hocon"];

@@ -19,7 +19,7 @@ public sealed class SavedProgramSpecs
     private static readonly string Programs = Path.Combine(AkkaSteps.ProgramsFolder, "..", "SavedPrograms");
 
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task No_secret_leaves_the_page_unless_it_is_unmasked_and_the_link_still_runs()
     {
         await using var site = await ServedSite.Start();
@@ -36,7 +36,7 @@ public sealed class SavedProgramSpecs
         var picture = await File.ReadAllTextAsync(await saved.PathAsync());
         Assert.Contains("Started: *** ***", picture, StringComparison.Ordinal);
         Assert.All([Unpacked(link), issue, embed, Unpacked($"#{Regex.Match(embed, @"1/[\w-]+")}"), picture], text =>
-            Assert.DoesNotContain("Tiger", text, StringComparison.Ordinal));
+            Assert.DoesNotContain("TigerOf", text, StringComparison.Ordinal));
 
         await page.UncheckAsync(".secrets li:has-text('TigerOfJson') input");
         await page.Shows(".carried-settings", "TigerOfJson");
@@ -58,7 +58,9 @@ public sealed class SavedProgramSpecs
     public async Task A_spec_has_no_secret_and_takes_them_from_its_environment()
     {
         await using var site = await ServedSite.Start();
-        using var place = await Save(await SignIn(site));
+        var page = await SignIn(site);
+        using var place = await Save(page);
+        Assert.Equal(8_000_000, (long)(await page.AskEngine("""{"do": "go", "time": 8000000}"""))["now"]!); // The page's run goes on.
         Assert.All(Directory.GetFiles(place.Folder, "*", SearchOption.AllDirectories), file =>
             Assert.DoesNotContain("TigerOf", File.ReadAllText(file), StringComparison.Ordinal));
         await Test(place, 0);

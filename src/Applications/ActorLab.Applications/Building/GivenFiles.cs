@@ -1,4 +1,3 @@
-using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using System.Text.RegularExpressions;
 using ActorLab.Console;
@@ -25,12 +24,18 @@ internal static partial class GivenFiles
         var withSymbols = outputs.SelectMany(folder => Directory.GetFiles(folder, "*.pdb"))
             .Select(path => Path.ChangeExtension(path, "dll"));
         var sources = built.Union(withSymbols).SelectMany(SourcesOf).Where(path => !IsGenerated(path) && File.Exists(path)).ToList();
-        var projects = sources.Select(Path.GetDirectoryName).Distinct().Select(ProjectAbove).OfType<string>().Distinct();
-        var settings = outputs.Concat(projects).SelectMany(folder => SettingsBelow(folder, MaxDepth));
+        var folders = sources.Select(path => Path.GetDirectoryName(path)!).Distinct().ToList();
+        var settings = outputs.SelectMany(folder => SettingsBelow(folder, depth: 1))
+            .Concat(folders.SelectMany(folder => SettingsBelow(folder, depth: 0)))
+            .Concat(folders.Select(ProjectAbove).OfType<string>().Distinct().SelectMany(folder => SettingsBelow(folder, MaxDepth)));
         var named = arguments.Select(word => word[(word.IndexOf('=') + 1)..]).Where(path => FileValues.CanRead(path) && File.Exists(path));
         var files = named.Concat(settings).Concat(sources).Distinct().Take(MaxFiles).Select(Read).ToList();
         var ids = files.SelectMany(file => UserSecretsId().Matches(file.Text)).Select(match => match.Groups["id"].Value).Distinct();
-        return [.. files, .. ids.SelectMany(UserSecretsOf).Where(File.Exists).Select(Read)];
+        return
+        [
+            .. files.Where(file => !file.Path.EndsWith(".cs", StringComparison.Ordinal) || MayHaveSecret().IsMatch(file.Text)),
+            .. ids.SelectMany(UserSecretsOf).Where(File.Exists).Select(Read),
+        ];
     }
 
     /// <summary>Where Microsoft.Extensions.Configuration.UserSecrets looks, on any system.</summary>
@@ -84,6 +89,15 @@ internal static partial class GivenFiles
             return (path, "");
         }
     }
+
+    /// <summary>Most of a large program's code has nothing of the kind, and is not worth reading by its structure.</summary>
+    [GeneratedRegex(
+        """
+        passw | secret | credential | :// | (log|sign)in | "[\w+/=.-]*\d[\w+/=.-]{16}
+        | (key|(?<!cancellation)token|pass|pwd?|psw|\bpin|otp|salt|dsn|auth|hook)s? \W* [=:"] [^;]{0,200} " | pin\ =
+        """,
+        RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
+    private static partial Regex MayHaveSecret();
 
     [GeneratedRegex("""UserSecrets(Id)?(>|\("|=)\s*(?<id>\w[\w.-]*)""")]
     private static partial Regex UserSecretsId();

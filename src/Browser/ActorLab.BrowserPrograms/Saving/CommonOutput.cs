@@ -86,7 +86,8 @@ internal sealed partial class CommonOutput
         var equal = other.Index().GroupBy(line => line.Item, line => line.Index)
             .ToDictionary(same => same.Key, same => new Queue<int>(same));
         var places = lines.Select(line => equal.TryGetValue(line, out var queue) && queue.TryDequeue(out var at) ? at : -1).ToArray();
-        var left = Enumerable.Range(0, other.Count).Except(places).Select(at => (At: at, Words: WordsOf(other[at]))).ToList();
+        var left = Enumerable.Range(0, other.Count).Except(places).Take(places.Count(at => at < 0) + Candidates)
+            .Select(at => (At: at, Words: WordsOf(other[at]))).ToList();
         for (var at = 0; at < lines.Count && left.Count > 0; at++)
         {
             if (places[at] < 0)

@@ -8,7 +8,7 @@ import { withoutRemoved } from "./work.js";
 /** @typedef {import("./engine-backend.js").EngineBackend} Backend */
 /** @typedef {import("./types.js").Link} Link */
 /** @typedef {{name: string, value: string, standIn: string, places: string[]}} Secret */
-/** @typedef {(request: object) => Promise<any>} Ask Sends a request to an engine that has the masker. */
+/** @typedef {(request: import("./engine.js").Request) => Promise<any>} Ask Sends a request to an engine that has the masker. */
 
 const MAX_SHOWN_LETTERS = 200;
 

@@ -97,9 +97,7 @@ internal sealed partial class MaskedSources
                 for (var at = -1; mayHaveIt && (at = piece.Text.IndexOf(secret, at + 1, StringComparison.Ordinal)) >= 0;)
                 {
                     var end = at + secret.Length;
-                    var isInWord = char.IsLetterOrDigit(piece.Text.ElementAtOrDefault(at - 1))
-                        || char.IsLetterOrDigit(piece.Text.ElementAtOrDefault(end));
-                    if (!isInWord || secret.Length >= MinLettersOfCopiedWord)
+                    if (secret.Length >= MinLettersOfCopiedWord || SecretValues.IsAlone(piece.Text, at, end))
                     {
                         var copy = piece.Slice(at, end);
                         yield return (source, copy.Start, copy.End);

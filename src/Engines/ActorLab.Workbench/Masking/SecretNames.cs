@@ -29,8 +29,8 @@ internal static partial class SecretNames
         + @"|jwt|hmac|aes|app|security|bearer|refresh)\ ?(key|token)s?)";
 
     /// <summary>The words that make a key or a token one of data.</summary>
-    private const string OfData = "(partition|shard|routing|cache|entity|row|sort|primary|foreign|idempotency|hash|durable|public|section"
-        + "|cancellation|stopping|fencing|continuation|page|lease|lock|max|min)";
+    private const string OfData = "(partition|shard|routing|cache|entity|row|sort|primary|foreign|idempotency|hash|durable|section"
+        + @"|public(\ key)?|cancellation|stopping|fencing|continuation|page|lease|lock|max|min)";
 
     /// <summary>The words that say something about a secret.</summary>
     private const string About = "(name|user(name)?|login|id|header|path|file|dir|folder|url|uri|endpoint|host|port|type|kind|mode|class"
@@ -49,9 +49,11 @@ internal static partial class SecretNames
         // Words are divided by a blank, and sections by a blank, a dot and a blank.
         var words = string.Join(' ', Word().Matches(name).Select(word => char.IsLetter(word.Value[0]) ? word.Value : "."));
         words = Filler().Replace(words.ToLowerInvariant(), "");
-        return EndsWithPassword().IsMatch(words) ? Secrecy.Password
+        return IsOfTypes().IsMatch(words) ? Secrecy.None
+            : EndsWithPassword().IsMatch(words) ? Secrecy.Password
             : IsHarmless().IsMatch(words) ? Secrecy.None
             : IsKey().IsMatch(words) || name.EndsWith("_KEY", StringComparison.Ordinal) ? Secrecy.Key
+            : HasSecretWord().IsMatch(words) ? (name.Any(char.IsLower) ? Secrecy.Possible : Secrecy.Key)
             : MayBeKey().IsMatch(words) ? Secrecy.Possible
             : Secrecy.None;
     }
@@ -76,12 +78,20 @@ internal static partial class SecretNames
 
     [GeneratedRegex(
         $"""
-        (\b{Key} | passw(or)?d | \bsecret\b) (?!\ key$) [^.]*$ | \b{Key}$ | token$   # ApiKey, PASSWORD_OF_ANN, SECRET_KEY_BASE
+        \b{Key}$ | token$ | passw(or)?d\ (for|of)\b [^.]*$                           # ApiKey, PasswordOfAnn
         | \b(api|jwt|auth|signing|encryption|licen[cs]e)\ \.\ keys?$                 # Jwt:Key
         | \b(passwords|secrets|credentials|{Key}(?<=s))\ \.                          # any value in such a section
         """,
         Spaced)]
     private static partial Regex IsKey();
+
+    /// <summary>Such as <c>DB_PASSWORD_EU</c>, but also <c>passwordService</c>.</summary>
+    [GeneratedRegex($@"(\b{Key} | passw(or)?d | \bsecret\b) [^.]*$", Spaced)]
+    private static partial Regex HasSecretWord();
+
+    /// <summary>In these sections, a key is the name of a type or an actor, such as <c>Shop.ChangePassword</c>.</summary>
+    [GeneratedRegex(@"\b(serializers|serialization bindings|serialization identifiers|actor \. deployment|(log|minimum) level) \. ")]
+    private static partial Regex IsOfTypes();
 
     [GeneratedRegex(@"\b(\w*keys?|salt|auth|authorization|pat)$ | \btokens?\b", Spaced)]
     private static partial Regex MayBeKey();

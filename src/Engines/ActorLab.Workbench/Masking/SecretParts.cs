@@ -60,7 +60,8 @@ internal static partial class SecretParts
     {
         Secrecy.None => false,
         _ when value.All(char.IsAsciiDigit) => value.Length >= secrecy switch { Secrecy.Password => 4, Secrecy.Key => 6, _ => 12 },
-        Secrecy.Possible => value.Length >= 6 && !IsPlain(value) && !value.Contains(' ') && !value.Contains("://", StringComparison.Ordinal),
+        Secrecy.Possible => value.Length >= 6 && !IsPlain(value) && !value.Contains(' ')
+            && !value.Contains("://", StringComparison.Ordinal),
         _ => true,
     };
 

@@ -43,7 +43,7 @@ internal sealed partial class SecretSource
         var areUserSecrets = Path.GetFileName(path).Equals("secrets.json", StringComparison.OrdinalIgnoreCase);
         foreach (var value in FileValues.In(path, new TextPiece(text)))
         {
-            source.Read(areUserSecrets && value.Name.Length > 0 ? value with { Name = $"secrets.{value.Name}" } : value, 0);
+            source.Read(areUserSecrets && value.Name.Length > 0 ? value with { Name = $"{value.Name} (user secret)" } : value, 0);
         }
 
         return source;

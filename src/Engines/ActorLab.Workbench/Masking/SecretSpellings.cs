@@ -8,7 +8,7 @@ internal static partial class SecretSpellings
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
 
     public const string Name = @"(passw(or)?d|pass(phrase|code)|(?<![a-z])(pass|pwd?|psw)(?![a-z])|(?-i:(?<=[a-z])P(ass|wd)(?![a-z]))"
-        + @"|secret(?!ar)|(?<!cancellation_?|stopping)token|credentials?|(?-i:_KEY\b)"
+        + @"|secret(?!ar)|(?<!cancellation_?|stopping|publickey)token|credentials?|(?-i:_KEY\b)"
         + @"|(api|access|account|private|signing|secret|license|subscription|encryption|master|client|auth|shared)[-_\x20]?key)";
 
     /// <summary>Such as <c>PasswordHash</c>.</summary>

@@ -15,17 +15,22 @@ internal sealed partial class SecretValues
     /// <summary>A shorter value would mask ordinary words and numbers too. After its name it is still masked.</summary>
     private const int MinLetters = 6;
 
+    /// <summary>From this length on, a value that is no word, such as a PIN, is masked where it stands alone.</summary>
+    private const int MinLettersAlone = 4;
+
     private const int PieceLetters = 8, MinLettersBeforeCut = 3;
 
     /// <summary>The passwords of tutorials are words of the lab's own sentences, so they are masked only after their name.</summary>
     private static readonly string[] Usual = ["postgres", "password", "secret", "example", "default", "rabbitmq", "localhost", "cluster"];
 
+    private readonly List<string> _short;
     private readonly HashSet<string> _forms;
     private readonly HashSet<string>.AlternateLookup<ReadOnlySpan<char>> _pieces;
 
     public SecretValues(IEnumerable<string> given)
     {
         Given = [.. given.Distinct()];
+        _short = [.. Given.Where(value => value.Length is >= MinLettersAlone and < MinLetters && !value.All(char.IsLetter))];
         _forms =
         [
             .. Given.Where(value => value.Length >= MinLetters && !IsUsual(value))
@@ -42,8 +47,17 @@ internal sealed partial class SecretValues
     public static bool IsUsual(string value) => Usual.Contains(value, StringComparer.OrdinalIgnoreCase);
 
     /// <returns>Places that may overlap, in any order.</returns>
-    public IEnumerable<(int Start, int End)> In(string text) => _forms.Count == 0 ? []
-        : WholeIn(text).Concat(BeforeCutsIn(text)).Concat(PiecesIn(text).Where(one => !OneWord().IsMatch(text[one.Start..one.End])));
+    public IEnumerable<(int Start, int End)> In(string text) => _forms.Count + _short.Count == 0 ? [] :
+    [
+        .. WholeIn(text, _forms),
+        .. WholeIn(text, _short).Where(place => IsAlone(text, place.Start, place.End)),
+        .. BeforeCutsIn(text),
+        .. PiecesIn(text).Where(one => !OneWord().IsMatch(text[one.Start..one.End])),
+    ];
+
+    /// <summary>Whether a part of a text is no part of a longer word or number.</summary>
+    public static bool IsAlone(string text, int start, int end) =>
+        (start == 0 || !char.IsLetterOrDigit(text[start - 1])) && (end == text.Length || !char.IsLetterOrDigit(text[end]));
 
     private static IEnumerable<string> FormsOf(string value)
     {
@@ -71,9 +85,9 @@ internal sealed partial class SecretValues
     [GeneratedRegex(@"(?<=\S)""?(\.\.\.|…|···)")]
     private static partial Regex Cut();
 
-    private IEnumerable<(int Start, int End)> WholeIn(string text)
+    private static IEnumerable<(int Start, int End)> WholeIn(string text, IEnumerable<string> forms)
     {
-        foreach (var form in _forms)
+        foreach (var form in forms)
         {
             for (var from = 0; text.IndexOf(form, from, StringComparison.Ordinal) is >= 0 and var start; from = start + form.Length)
             {

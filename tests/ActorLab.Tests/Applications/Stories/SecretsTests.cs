@@ -83,6 +83,10 @@ public sealed class SecretsTests
         Assert.Equal(secret, SecretParts.Of("UPSTREAM", value).SingleOrDefault());
 
     [Fact]
+    public void A_short_secret_is_masked_where_it_stands_alone() =>
+        Assert.Equal("got ***, not 148213, from guest", new Secrets(["4821", "guest"]).Mask("got 4821, not 148213, from guest"));
+
+    [Fact]
     public void A_setting_among_the_arguments_is_no_secret() =>
         Assert.Empty(GivenSecrets.Of(new AppRequest(["shop"]) { Arguments = ["hocon", "akka.cluster.min-nr-of-members=4"] }));
 
