@@ -14,6 +14,7 @@ public sealed class MissingServersTests
     [InlineData(AppJudges.EnoughAnswers, 5L, true, "redis:6379", "Undecided")]
     [InlineData(AppJudges.KeepRunning, 20L, true, "redis:6379", "Undecided")]
     [InlineData(AppJudges.KeepRunning, 20L, true, "localhost:4317", "Broken")]
+    [InlineData("Every order is mailed", 20L, true, "mail:25", "Undecided")]
     [InlineData("Set baskets", 5L, true, "redis:6379", "Broken")]
     [InlineData(SingleInstanceJudge.Name, 5L, false, "redis:6379", "Broken")]
     public void Only_what_the_lack_of_a_server_explains_is_undecided(string judge, long? at, bool hasWorked, string server, string verdict)
@@ -26,7 +27,7 @@ public sealed class MissingServersTests
         ]);
         RunFinding failure = new(judge, Basis.Nodes, RunVerdict.Broken, "It failed.") { At = at };
         var crash = new Bite(10, 15, "crash", "", "", DidBite: true);
-        var result = MissingServers.Apply(new(0, history, [crash], 30, null, [failure]), [server]);
+        var result = MissingServers.Apply(new(0, history, [crash], 30, null, [failure]), [server], "Every order is mailed");
 
         Assert.Equal(verdict, $"{result.Verdict}");
         Assert.Equal(verdict == "Undecided", result.Sentence.Contains(server, StringComparison.Ordinal));

@@ -55,7 +55,8 @@ internal static class AppRuns
         }
 
         result = UnansweredAsks.Apply(result, nodes.Reports.Judges.Requests, nodes.Recovery);
-        return MissingServers.Apply(result with { Findings = [.. result.Findings.Select(WithBuilds)] }, nodes.ServersOutside);
+        var finalChecks = nodes.Application.Workloads.Where(one => one.Kind == WorkloadKind.Check).Select(one => one.Name).ToList();
+        return MissingServers.Apply(result with { Findings = [.. result.Findings.Select(WithBuilds)] }, nodes.ServersOutside, finalChecks);
 
         RunFinding WithBuilds(RunFinding finding) => finding.Verdict == RunVerdict.Broken && request.UpgradeFrom is { } older
             ? finding with { Sentence = $"From {older} to {request.Apps[0]}. {finding.Sentence}" }

@@ -7,7 +7,7 @@ namespace ActorLab.Applications;
 
 /// <summary>
 /// A correct program cannot serve without its database or its cache. So a program that has tried in vain to reach a server is not blamed
-/// for crashing, nor for being silent unless it worked until a fault struck. Wrong answers stay its own.
+/// for crashing, for work that it never finished, nor for being silent unless it worked until a fault struck. Wrong answers stay its own.
 /// </summary>
 internal static class MissingServers
 {
@@ -24,7 +24,8 @@ internal static class MissingServers
 
     /// <param name="result">A run that has ended.</param>
     /// <param name="addresses">The servers outside the lab that the program has tried to reach; mostly with their ports.</param>
-    public static RunResult Apply(RunResult result, IEnumerable<string> addresses)
+    /// <param name="finalChecks">The names of the description's <c>Finally</c> checks, which may ask for what that server does.</param>
+    public static RunResult Apply(RunResult result, IEnumerable<string> addresses, params IReadOnlyList<string> finalChecks)
     {
         var needed = addresses.Where(address => !IsTelemetry(address)).ToList();
         if (needed.Count == 0 || result.Verdict == RunVerdict.Holds)
@@ -45,7 +46,8 @@ internal static class MissingServers
         RunFinding Doubt(RunFinding finding)
         {
             var followsFault = firstFault is not null && !(finding.At < firstFault);
-            var isExplained = OfCrashes.Contains(finding.Name) || (OfAnswers.Contains(finding.Name) && (isUnavailable || !followsFault));
+            var isExplained = OfCrashes.Contains(finding.Name) || finalChecks.Contains(finding.Name)
+                || (OfAnswers.Contains(finding.Name) && (isUnavailable || !followsFault));
             return finding.Verdict == RunVerdict.Broken && isExplained
                 ? finding with { Verdict = RunVerdict.Undecided, At = null }
                 : finding;
