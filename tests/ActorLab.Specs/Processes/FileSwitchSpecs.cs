@@ -28,6 +28,20 @@ public sealed class FileSwitchSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task Under_Maelstrom_a_node_that_stays_silent_after_a_planned_kill_is_undecided()
+    {
+        const int unknown = 2;
+        _here.Write("plan.json", """{"schedule": [{"at": "00:00:01", "action": {"do": "crash", "node": "n1"}}]}""");
+
+        var output = await _here.Lab(
+            unknown, "maelstrom", "test", "-w=unique-ids", "--bin", Apps.ProgramNodes, "--node-count=2", "--plan=plan.json",
+            "--time-limit=2", "--", "unique-ids", "stuck");
+
+        Assert.Contains("n1 did not serve", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_bank_takes_its_settings_and_its_token_from_files()
     {
         const string token = "0123456789abcdef0123456789abcdef";

@@ -86,6 +86,10 @@ internal static class ProgramRun
         test.Watch?.Invoke(cluster);
         progress($"starting {Counted.Of(nodes.Ids.Count, "node")}");
         await nodes.Start(stopped).ConfigureAwait(false);
+
+        // Without final reads, nothing else would show whether a node answers again after a fault.
+        var probes = workload.Options.JudgesSilence
+            || (workload.Options.IsStrict && workload.End.ReadLast is null && !test.Faults.Schedule.IsEmpty);
         var run = new Run(nodes, workload, test.Faults, workload.Judges)
         {
             Seed = workload.Options.Seed,
@@ -93,7 +97,7 @@ internal static class ProgramRun
             Pace = test.Rate > 0 ? new Pace(workload.Clients.Count, test.Rate) { GapSeed = (int)workload.Options.Seed } : new Pace(0),
             NeedsFault = test.NeedsFault,
             RecoversWithin = test.RecoversWithin,
-            Quiet = workload.End with { Settle = test.Settle ?? workload.End.Settle, Probes = workload.Options.JudgesSilence },
+            Quiet = workload.End with { Settle = test.Settle ?? workload.End.Settle, Probes = probes },
         };
         var (cpu, watch) = (Environment.CpuUsage.TotalTime, Stopwatch.StartNew());
         var result = await Runner.Do(run, progress, stopped).ConfigureAwait(false);

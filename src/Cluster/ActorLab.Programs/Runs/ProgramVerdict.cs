@@ -31,7 +31,8 @@ internal static class ProgramVerdict
 
         var findings = workload.Options.JudgesSilence
             ? result.Findings.Select(one => one.Name == Recovery.Name ? WithOnsets(one, result) : one)
-            : result.Findings.Where(one => one is not { Name: Recovery.Name, Verdict: RunVerdict.Holds } && !IsOfSilence(one));
+            : result.Findings.Where(one => one is not { Name: Recovery.Name, Verdict: RunVerdict.Holds } && !IsOfSilence(one))
+                .Select(BeyondMaelstrom);
         return result with
         {
             Findings = [.. findings, .. workload.Options.IsStrict ? [JudgeAnswers(result, workload)] : Seq<RunFinding>.Empty],
@@ -57,7 +58,7 @@ internal static class ProgramVerdict
 
         if (deciding?.Name != EveryNodeAnswers && Silence.Onsets(result.History) is { Count: > 0 } onsets)
         {
-            yield return $"{Silence.Tell(onsets)} Maelstrom does not check that a node answers again; lab test --bin does.";
+            yield return $"{Silence.Tell(onsets)} Maelstrom does not check that a node answers again.";
         }
 
         foreach (var finding in result.Findings.Where(IsOfSilence))
@@ -65,6 +66,11 @@ internal static class ProgramVerdict
             yield return finding.Sentence;
         }
     }
+
+    /// <summary>Maelstrom does not ask a node to recover, so one that stays silent has not failed. It is not green either.</summary>
+    private static RunFinding BeyondMaelstrom(RunFinding finding) => finding is { Name: Recovery.Name, Verdict: RunVerdict.Broken }
+        ? finding with { Name = ProgramWorkload.Beyond(Recovery.Name), Verdict = RunVerdict.Undecided }
+        : finding;
 
     private static bool IsOfSilence(RunFinding finding) => finding.Name is Silence.MostAnswered or Silence.FaultsStrike;
 
