@@ -74,7 +74,7 @@ internal sealed class ClusterEngine(
         return Lessons.Answer(request);
     }
 
-    /// <summary>Until a program is compiled, the application is the bank, whose rules would drop the program's own keys.</summary>
+    /// <summary>Until a program is compiled, the application is the built-in one, whose rules would drop the program's own keys.</summary>
     private NodeSettings? SettingsToShare(JsonNode request) => request.TextOrNull("hocon") is not { } hocon ? null
         : request.Flag("isOfProgram") && !_application.IsOwn ? new NodeSettings(hocon, new SettingRules { KeepsAddresses = true })
         : _application.SettingsOf(hocon);
