@@ -25,6 +25,11 @@ public sealed class AllowanceTests
         Assert.Equal(isAllowed, new Allowance(AllowedEntries.Read([given])).Has(IPEndPoint.Parse(target), names));
     }
 
+    [Fact]
+    public void A_list_in_one_entry_is_refused() => Assert.Contains(
+        "repeat --allow", Assert.Throws<ActorLab.Console.BadInput>(() => AllowedEntries.Read(["127.0.0.1:5000,./exports"])).Message,
+        StringComparison.Ordinal);
+
     [Theory]
     [InlineData("Host=a.example,b.example:6000;Database=shop", "a.example:5432 b.example:6000")]
     [InlineData("Server=tcp:sql.example,1444;Initial Catalog=shop", "sql.example:1444")]

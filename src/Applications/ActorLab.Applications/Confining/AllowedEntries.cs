@@ -42,6 +42,10 @@ internal static class AllowedEntries
                     return url.Port > 0 ? $"{url.Host}:{url.Port}" : url.Host;
                 }
             }
+            else if (text.Split(',') is [var first, _, ..] && first.Contains(':') && Allowance.AddressIn(first) is not null)
+            {
+                throw new BadInput($"\"{SafeText.Shorten(text, 100)}\" is a list: repeat {Allowance.Switch} for each address or path.");
+            }
             else if (text.StartsWith('@'))
             {
                 return text;
