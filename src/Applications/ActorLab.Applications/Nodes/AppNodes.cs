@@ -161,8 +161,8 @@ internal sealed class AppNodes(Application application) : INodePrograms
 
         var how = trouble is not null ? $"{char.ToLowerInvariant(trouble[0])}{trouble[1..].TrimEnd('.')}"
             : $"it exited with code {node.ExitCode}{(last.Length > 0 ? $" after printing \"{last[2..]}\"" : "")}";
-        return RefusalDoubts.FirstOf(Refusals()) is { } refusal
-            ? RefusalDoubts.WithCause($"{name}: {how}{advice.Line}.{advice.Remedy}", refusal)
+        return RefusalCauses.FirstOf(Refusals()) is { } refusal
+            ? RefusalCauses.WithCause($"{name}: {how}{advice.Line}.{advice.Remedy}", refusal)
             : $"{name}: {how}{advice.Line}.{advice.Remedy ?? StartAdvice.General}";
     }
 

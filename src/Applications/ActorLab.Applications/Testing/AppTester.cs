@@ -57,7 +57,7 @@ internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (
         {
             throw new CommandFailed(own?.Trouble ?? e.Message);
         }
-        catch (BadInput e) when (RefusalDoubts.FirstOf(app.Refusals()) is not null && app.Reports.Refusal is null)
+        catch (BadInput e) when (RefusalCauses.FirstOf(app.Refusals()) is not null && app.Reports.Refusal is null)
         {
             throw new CommandFailed(e.Message); // a node has not started, and the input may not be to blame
         }

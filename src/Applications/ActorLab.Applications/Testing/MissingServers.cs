@@ -11,23 +11,18 @@ namespace ActorLab.Applications;
 /// </summary>
 internal static class MissingServers
 {
-    /// <summary>Programs do without these: OpenTelemetry, Seq, Zipkin, Jaeger and Loki.</summary>
-    private static readonly string[] TelemetryPorts = [":4317", ":4318", ":5341", ":9411", ":14268", ":3100"];
-
     private static readonly string[] OfAnswers =
         [Recovery.Name, AppJudges.EveryKey, AppJudges.EnoughAnswers, AppJudges.WholeCluster, DeployedNodes.FreshJoins];
 
     /// <summary>A client may give up on its server at any time, so these say nothing even after a fault.</summary>
     private static readonly string[] OfCrashes = [AppJudges.KeepRunning, AgentJudges.RestartLoops];
 
-    public static bool IsTelemetry(string address) => TelemetryPorts.Any(port => address.EndsWith(port, StringComparison.Ordinal));
-
     /// <param name="result">A run that has ended.</param>
     /// <param name="addresses">The servers outside the lab that the program has tried to reach; mostly with their ports.</param>
     /// <param name="finalChecks">The names of the description's <c>Finally</c> checks, which may ask for what that server does.</param>
     public static RunResult Apply(RunResult result, IEnumerable<string> addresses, params IReadOnlyList<string> finalChecks)
     {
-        var needed = addresses.Where(address => !IsTelemetry(address)).ToList();
+        var needed = addresses.Where(address => !RefusalCauses.IsTelemetry(address)).ToList();
         if (needed.Count == 0 || result.Verdict == RunVerdict.Holds)
         {
             return result;

@@ -9,24 +9,17 @@ namespace ActorLab.Applications;
 /// </summary>
 internal static class RefusalDoubts
 {
-    /// <summary>The first of the refusals that may have caused a failure; null if there is none.</summary>
-    /// <remarks>If the folder of its file was refused later, it names that folder, because allowing the file would not be enough.</remarks>
-    public static AgentEvent? FirstOf(IReadOnlyList<AgentEvent> refusals)
-    {
-        var first = refusals.Where(one => !MissingServers.IsTelemetry(one.Subject)).MinBy(one => one.At);
-        var folder = Path.GetDirectoryName(first?.Subject);
-        return refusals.Any(one => one.Subject == folder) ? first! with { Subject = folder! } : first;
-    }
-
     public static RunResult Apply(RunResult result, IReadOnlyList<AgentEvent> refusals)
     {
-        if (FirstOf(refusals) is not { } first || result.Verdict == RunVerdict.Holds)
+        if (RefusalCauses.FirstOf(refusals) is not { } first || result.Verdict == RunVerdict.Holds)
         {
             return result;
         }
 
         var doubted = result with { Findings = [.. result.Findings.Select(Doubt)] };
-        return doubted.Verdict == RunVerdict.Broken ? doubted : doubted with { CutShort = WithCause(result.Sentence, first) };
+        return doubted.Verdict == RunVerdict.Broken
+            ? doubted
+            : doubted with { CutShort = RefusalCauses.WithCause(result.Sentence, first) };
 
         RunFinding Doubt(RunFinding finding) =>
             finding.Verdict == RunVerdict.Broken && !IsOfPlacement(finding.Name) && !WasComplete(finding)
@@ -45,13 +38,10 @@ internal static class RefusalDoubts
     /// <param name="verdict">Of a running lab.</param>
     /// <param name="refusals">All so far.</param>
     public static LiveVerdict Apply(LiveVerdict verdict, IReadOnlyList<AgentEvent> refusals) =>
-        verdict.Verdict == RunVerdict.Broken && !IsOfPlacement(verdict.Name) && FirstOf(refusals) is { } first
-            && first.At <= verdict.At
-            ? verdict with { Verdict = RunVerdict.Undecided, Sentence = WithCause(verdict.Sentence, first) }
+        verdict.Verdict == RunVerdict.Broken && !IsOfPlacement(verdict.Name)
+            && RefusalCauses.FirstOf(refusals) is { } first && first.At <= verdict.At
+            ? verdict with { Verdict = RunVerdict.Undecided, Sentence = RefusalCauses.WithCause(verdict.Sentence, first) }
             : verdict;
-
-    public static string WithCause(string sentence, AgentEvent refusal) =>
-        $"{sentence} A refusal may have caused that. {AllowedEntries.Explain(refusal)}";
 
     private static bool IsOfPlacement(string check) => check is SingleInstanceJudge.Name or ShardIdJudge.Name;
 }
