@@ -1,6 +1,8 @@
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Exhibits;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Exercises;
 

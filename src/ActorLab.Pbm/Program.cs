@@ -2,6 +2,3 @@ using ActorLab.Console;
 
 UnexpectedError.EndProcessWith(error => PbmProgram.Report(args, PbmIo.OfProcess(), error));
 return PbmProgram.Run(args).GetAwaiter().GetResult();
-
-/// <summary>Public, as it was released.</summary>
-public partial class Program;

@@ -2,7 +2,15 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.Diagnostics;
 using ActorLab.Console;
-using ActorLab.Playground;
+using ActorLab.Controller;
+using ActorLab.Site;
+
+// The packages and the manual are built with this.
+if (args is ["api", var folder, .. var assemblies])
+{
+    ApiReference.Write(folder, assemblies);
+    return ExitCode.Success;
+}
 
 // This is lab play in a clone. What it serves is made as the browser asks for it, and what it writes to a folder is fit to publish.
 var play = PlayCommand.Build(Play);

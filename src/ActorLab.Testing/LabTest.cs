@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using ActorLab.Lab;
+using ActorLab.Cluster;
 
 namespace ActorLab.Testing;
 

@@ -1,6 +1,6 @@
 using ActorLab.Algorithms.Raft;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests;
 

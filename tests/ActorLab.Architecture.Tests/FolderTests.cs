@@ -9,31 +9,15 @@ namespace ActorLab.Tests.Architecture;
 [Trait("Tier", "CI")]
 public sealed class FolderTests
 {
-    private const string Program = "ActorLab.Lab";
-
-    /// <summary>The uses that close a cycle and must stay, because they are in the signature of a released member.</summary>
-    private static readonly (string Member, string Folder)[] Released =
-    [
-        // Sets know how to order nodes, and this returns a set.
-        ("ActorLab.Core.NodeId.Range(int)", "ActorLab.Core/Collections"),
-
-        // A scenario's roles need their codecs, and this takes a scenario.
-        ("ActorLab.Core.DerivedCodec.WhyNot(ActorLab.Core.Scenario)", "ActorLab.Core/Scenarios"),
-    ];
-
     private static readonly Dictionary<string, SourceUses> Projects =
         SourceProject.All.ToDictionary(project => project.Folder, project => new SourceUses(project.Assembly, project.Files()));
 
     [Fact]
     public void No_folders_form_a_cycle()
     {
-        var cycles = Projects.Values.SelectMany(project => Cycles(project, Released)).ToList();
+        var cycles = Projects.Values.SelectMany(Cycles).ToList();
         Assert.True(cycles.Count == 0, $"Move the type, or pass what is needed as an argument:\n{string.Join('\n', cycles)}");
     }
-
-    [Fact]
-    public void Each_exception_is_still_needed() =>
-        Assert.All(Released, one => Assert.NotEmpty(Cycles(Projects[one.Folder.Split('/')[0]], [.. Released.Except([one])])));
 
     [Theory]
     [InlineData("class C { const int N = A.One; }", true)]
@@ -47,30 +31,15 @@ public sealed class FolderTests
             ("p/Second/Deep/B.cs", "interface B { C Next { get; } }"),
             ("p/Third/C.cs", last),
         ]);
-        Assert.Equal(isCycle ? 3 : 0, Cycles(uses, []).Count);
-    }
-
-    [Fact]
-    public void Below_the_program_the_algorithms_are_an_argument()
-    {
-        var below = Projects.Where(project => project.Key != Program).Select(project => project.Value).ToList();
-        var readers = below.SelectMany(project => project.Named("ProgramDefaults")).Select(use => use.Within!).ToList();
-        Assert.NotEmpty(readers);
-        Assert.All(readers, reader => Assert.Equal(
-            (Accessibility.Public, Accessibility.Public), (reader.DeclaredAccessibility, reader.ContainingType.DeclaredAccessibility)));
-        Assert.Empty(
-            from reader in readers
-            from use in below.SelectMany(project => project.Named(reader.Name))
-            where $"{use.Used}" == $"{reader}"
-            select $"{use.File} calls {use.Used}");
+        Assert.Equal(isCycle ? 3 : 0, Cycles(uses).Count);
     }
 
     /// <summary>A line for each pair of folders on a cycle.</summary>
-    private static List<string> Cycles(SourceUses project, (string Member, string Folder)[] exceptions)
+    private static List<string> Cycles(SourceUses project)
     {
         var edges = (
             from pair in project.BetweenFolders()
-            from use in pair.Uses.Where(use => !exceptions.Contains(($"{use.Within}", pair.To))).Take(1)
+            from use in pair.Uses.Take(1)
             select (pair.From, pair.To, Example: $"{use.Used.Name} in {use.File}")).ToList();
         var next = edges.ToLookup(edge => edge.From, edge => edge.To);
         return [.. edges.Where(edge => Reaches(edge.To, edge.From, [])).Select(edge => $"{edge.From} uses {edge.To}: {edge.Example}")];

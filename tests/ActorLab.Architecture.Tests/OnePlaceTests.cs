@@ -6,17 +6,13 @@ namespace ActorLab.Tests.Architecture;
 public sealed class OnePlaceTests
 {
     [Fact]
-    public void Only_released_members_name_the_context() =>
-        Assert.Equal(["ConsolePort.cs", "LabContext.cs", "LabReport.cs"], FilesWith(@"\bLabContext\b", "ActorLab.Lab"));
-
-    [Fact]
     public void Palettes_get_their_parts_as_arguments() =>
         Assert.Empty(FilesWith(@"\b(LabParts|RunningLab|UpOptions)\b", "ActorLab.Lab/Palettes", "ActorLab.Lab/Operations"));
 
     [Fact]
     public void Only_what_assembles_a_lab_or_a_run_has_all_its_parts() => Assert.Equal(
         [
-            "AkkaLab.cs", "ApplicationLab.cs", "AppTester.cs", "LabContext.cs", "LabParts.cs", "Launcher.cs", "LiveLab.cs", "ProgramLab.cs",
+            "AkkaLab.cs", "ApplicationLab.cs", "AppTester.cs", "LabParts.cs", "Launcher.cs", "LiveLab.cs", "ProgramLab.cs",
             "RoleLab.cs", "RoleTest.cs", "RunningLab.cs", "TemporaryLab.cs", "TemporaryLabTester.cs", "TestDesk.cs",
         ],
         FilesWith(@"\bLabParts\b", ".").Order(StringComparer.OrdinalIgnoreCase));

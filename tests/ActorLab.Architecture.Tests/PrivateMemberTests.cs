@@ -13,11 +13,14 @@ public sealed partial class PrivateMemberTests
         // The tables, and what looks up their rows.
         "AkkaInternals", "AkkaMember", "DotNetInternals", "DotNetInternals.Network", "RuntimeMember", "WebListeners", "WindowsTermination",
 
+        // The agent's table of the fields of .NET's timers, which it does without where they are missing.
+        "ProgramTimers",
+
         // Protected members, which are part of a public API.
         "StoreClasses", "FaultyJournals", "FieldsShape",
 
         // The user's types, and the lab's own.
-        "Descriptions", "ShapeRules", "FormText", "MethodRunner", "Mutant", "ProgramDefaults", "HookSwitch", "ObjectText", "Holders",
+        "Descriptions", "ShapeRules", "FormText", "MethodRunner", "Mutant", "HookSwitch", "ObjectText", "Holders",
         "GlimpseReader", "BehaviourNames", "MessageClass", "LoadedProgram",
 
         // The classes that rewriting adds, and the accessors that it implements.

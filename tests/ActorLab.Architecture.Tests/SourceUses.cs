@@ -6,9 +6,8 @@ namespace ActorLab.Tests.Architecture;
 
 /// <summary>A name in one file that means a type or member.</summary>
 /// <param name="File">Where it stands, as <c>project/folder/name.cs</c>.</param>
-/// <param name="Within">The member that uses it; null outside of members.</param>
 /// <param name="Used">What it means.</param>
-internal sealed record SourceUse(string File, ISymbol? Within, ISymbol Used)
+internal sealed record SourceUse(string File, ISymbol Used)
 {
     public static string FolderOf(string file) => string.Join('/', file.Split('/').Take(2));
 
@@ -41,7 +40,7 @@ internal sealed class SourceUses
     private readonly ILookup<string, SimpleNameSyntax> _names;
     private readonly List<MemberDeclarationSyntax> _declarations;
 
-    /// <summary>Compiles the files under their assembly's name, so that they see the internals of the layers below.</summary>
+    /// <summary>Compiles the files against all other assemblies.</summary>
     public SourceUses(string assembly, IEnumerable<(string Path, string Text)> files)
     {
         var trees = files.Select(file => CSharpSyntaxTree.ParseText(file.Text, path: file.Path)).ToList();
@@ -52,8 +51,6 @@ internal sealed class SourceUses
         _names = nodes.OfType<SimpleNameSyntax>().ToLookup(name => name.Identifier.Text);
         _declarations = [.. nodes.OfType<MemberDeclarationSyntax>()];
     }
-
-    public IEnumerable<SourceUse> Named(string name) => Resolve(_names[name]);
 
     /// <summary>
     /// For each pair of folders, the uses that one makes of the other's types and extension members, resolved as they are read. Other
@@ -87,6 +84,5 @@ internal sealed class SourceUses
         let info = model.GetSymbolInfo(name)
         let used = (info.Symbol ?? info.CandidateSymbols.FirstOrDefault())?.OriginalDefinition
         where used is INamedTypeSymbol or IMethodSymbol or IPropertySymbol or IFieldSymbol or IEventSymbol
-        let member = name.FirstAncestorOrSelf<MemberDeclarationSyntax>()
-        select new SourceUse(model.SyntaxTree.FilePath, member is null ? null : model.GetDeclaredSymbol(member), used);
+        select new SourceUse(model.SyntaxTree.FilePath, used);
 }

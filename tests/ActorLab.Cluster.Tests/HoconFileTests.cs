@@ -34,6 +34,6 @@ public sealed class HoconFileTests
             return; // no such device
         }
 
-        Assert.Contains("/dev/zero cannot be read: Line 1: this is not text", Assert.Throws<NodeRefusal>(() => LabHocon.ReadFile("/dev/zero")).Message, StringComparison.Ordinal);
+        Assert.Contains("/dev/zero cannot be read: Line 1: this is not UTF-8 text", Assert.Throws<NodeRefusal>(() => LabHocon.ReadFile("/dev/zero")).Message, StringComparison.Ordinal);
     }
 }

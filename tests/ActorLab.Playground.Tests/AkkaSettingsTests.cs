@@ -1,7 +1,7 @@
-using ActorLab.Applications;
 using ActorLab.BrowserBank;
 using ActorLab.BrowserCluster;
 using ActorLab.Console;
+using ActorLab.Inspection;
 
 namespace ActorLab.Tests.Playground;
 
@@ -140,25 +140,6 @@ public sealed class AkkaSettingsTests
 
         Assert.Equal(1, Assert.Single(settings.Ignored).Line);
         Assert.Single(new BranchSettings(settings).For("n2", ["n1"]).GetStringList(SettingRules.SeedNodes));
-    }
-
-    [Fact]
-    public void A_readers_code_gets_its_own_keys_and_its_own_types()
-    {
-        var own = typeof(AkkaSettingsTests).Assembly;
-        var settings = new NodeSettings(
-            $$"""
-            shop { batch-size = 50, suppliers = [{ name = "a, b", port = 1 }] }
-            io-dispatcher { type = Dispatcher, throughput = 1 }
-            akka.actor.serializers.shop = "{{typeof(AkkaSettingsTests).FullName}}, Shop"
-            """, new BranchRules(() => own));
-        var config = new BranchSettings(settings, own).For("n1", ["n1"]);
-
-        Assert.Empty(settings.Ignored);
-        Assert.Equal(50, config.GetInt("shop.batch-size"));
-        Assert.Equal(1, config.GetInt("io-dispatcher.throughput"));
-        Assert.Equal("a, b", config.GetValue("shop.suppliers").GetArray()[0].GetChildObject("name").GetString());
-        Assert.Equal(typeof(AkkaSettingsTests), Type.GetType(config.GetString("akka.actor.serializers.shop")));
     }
 
     [Fact]

@@ -1,8 +1,8 @@
-using ActorLab.Applications;
 using ActorLab.BankCommands;
 using ActorLab.BrowserBank;
 using ActorLab.BrowserCluster;
 using ActorLab.Console;
+using ActorLab.Inspection;
 
 namespace ActorLab.Tests.Playground;
 

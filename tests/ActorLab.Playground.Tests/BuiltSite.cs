@@ -1,6 +1,8 @@
+using System.IO.Compression;
 using System.Text.Json.Nodes;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Playground;
+using ActorLab.Site;
 using ActorLab.Tests.Architecture;
 
 namespace ActorLab.Tests.Playground;
@@ -20,10 +22,17 @@ internal static class BuiltSite
 
     public static JsonNode Json(string path) => JsonNode.Parse(Site.Read(path))!;
 
+    /// <summary>The site's index.</summary>
+    public static JsonNode Gallery()
+    {
+        using var json = new GZipStream(new MemoryStream(Site.Read("gallery.pack")), CompressionMode.Decompress);
+        return JsonNode.Parse(json)!;
+    }
+
     /// <summary>The scenarios that the front page's topics open in the simulator.</summary>
     public static TheoryData<string> WatchedTopics()
     {
-        var gallery = Json("gallery.json");
+        var gallery = Gallery();
         var steered = gallery.List("models").Where(model => !model!.Flag("hasRoles")).Select(model => model!.Text("name"));
         var topics = gallery.List("chapters").SelectMany(chapter => chapter!.List("topics"));
         return [.. topics.Select(topic => topic!.Text("opens")).Except(steered)];
@@ -31,7 +40,7 @@ internal static class BuiltSite
 
     /// <summary>The saved run that a scenario's bare name opens, as <c>links.js</c> has it.</summary>
     public static JsonObject FirstRunOf(string scenario) =>
-        Json("gallery.json").List("algorithms").FirstOrDefault(entry => $"{entry!["scenarios"]![0]}" == scenario) is { } algorithm
+        Gallery().List("algorithms").FirstOrDefault(entry => $"{entry!["scenarios"]![0]}" == scenario) is { } algorithm
             ? Openings.FirstRunOf(algorithm)
             : new JsonObject { ["setup"] = new JsonObject { ["name"] = scenario } };
 }

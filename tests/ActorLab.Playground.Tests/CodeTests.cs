@@ -16,7 +16,7 @@ public sealed class CodeTests
     public void Each_classic_compiles_from_the_sites_sources_and_takes_the_same_steps(string algorithm)
     {
         var files = SourcesOf($"{algorithm}.json");
-        var entry = BuiltSite.Json("gallery.json").List("algorithms")
+        var entry = BuiltSite.Gallery().List("algorithms")
             .First(one => one!.Text("name") == algorithm)!;
         var family = Page.Algorithms.Family($"{entry["scenarios"]![0]}");
         var roles = family.With().Placements.Select(placement => $"/{placement.Role.RoleType.Name.Split('`')[0]}.cs").ToList();

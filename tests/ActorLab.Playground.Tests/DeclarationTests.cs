@@ -1,7 +1,7 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Playground;
 
@@ -26,7 +26,7 @@ public sealed class DeclarationTests
         var held = from family in Page.Algorithms.Families
                    let run = MutantMatrix.RunsOf(family, new(""))
                    from verdict in new SimulationRun(run.Scenario, run.Options).Result().Verdicts
-                   where verdict.Finding == Finding.Held
+                   where verdict.Kind == VerdictKind.Holds
                    select $"{family.Name}: {verdict.Property}";
 
         Assert.Empty(held);
@@ -40,8 +40,8 @@ public sealed class DeclarationTests
 
         Assert.Equal(VerdictKind.NotJudged, result["Truthful Learning"].Kind);
         Assert.Equal(VerdictKind.Holds, result["Consistency"].Kind);
-        Assert.Equal(RunVerdict.Holds, CheckCommand.VerdictOf(result));
-        Assert.Equal(RunVerdict.Undecided, CheckCommand.VerdictOf(target.Check(new() { Properties = ["Truthful Learning"] })));
+        Assert.Equal(VerdictKind.Holds, CheckCommand.VerdictOf(result));
+        Assert.Equal(VerdictKind.Undecided, CheckCommand.VerdictOf(target.Check(new() { Properties = ["Truthful Learning"] })));
     }
 
     [Theory]
@@ -63,7 +63,7 @@ public sealed class DeclarationTests
         var request = new SimulationRequest(name, ScenarioArguments.Read(values).ToDictionary(), 1, time, time / 2, "none", null);
         var (scenario, options) = request.Build(Page.Algorithms);
 
-        Assert.Equal(Finding.NotJudged, Simulator.Run(scenario, options).FindingOf(property));
+        Assert.Equal(VerdictKind.NotJudged, Simulator.Run(scenario, options).FindingOf(property));
     }
 
     [Fact]
@@ -72,8 +72,8 @@ public sealed class DeclarationTests
         var (scenario, options) = MutantMatrix.RunsOf(Page.Algorithms.Family("crdt"), new(""));
         var result = Simulator.Run(scenario, options with { Clients = null });
 
-        Assert.Equal(Finding.NotJudged, result.FindingOf("Counters Count"));
-        Assert.Equal(Finding.Held, result.FindingOf("Observed Remove"));
+        Assert.Equal(VerdictKind.NotJudged, result.FindingOf("Counters Count"));
+        Assert.Equal(VerdictKind.Holds, result.FindingOf("Observed Remove"));
         Assert.Empty(Undecided.Of(scenario, result));
     }
 

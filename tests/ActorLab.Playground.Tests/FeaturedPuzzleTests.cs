@@ -6,7 +6,7 @@ namespace ActorLab.Tests.Playground;
 /// <summary>The puzzles that the topics put forward.</summary>
 public sealed class FeaturedPuzzleTests
 {
-    private readonly JsonNode _gallery = BuiltSite.Json("gallery.json");
+    private readonly JsonNode _gallery = BuiltSite.Gallery();
 
     [Fact]
     public void Every_topic_with_mutants_has_up_to_three_that_can_be_steered()

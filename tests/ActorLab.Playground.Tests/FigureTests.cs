@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
-using ActorLab.Lab;
 using ActorLab.Playground;
 using ActorLab.Tests.Architecture;
+using ActorLab.Workbench;
 using Xunit.Sdk;
 
 namespace ActorLab.Tests.Playground;

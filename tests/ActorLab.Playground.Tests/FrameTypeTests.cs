@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
-using ActorLab.Applications;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Tests.Architecture;
 
 namespace ActorLab.Tests.Playground;

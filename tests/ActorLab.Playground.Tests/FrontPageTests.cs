@@ -52,7 +52,7 @@ public sealed class FrontPageTests
         ["ping-pong"] = ["gets Ping", "gets Pong", "has counted to 2"],
     };
 
-    private readonly JsonNode _gallery = BuiltSite.Json("gallery.json");
+    private readonly JsonNode _gallery = BuiltSite.Gallery();
 
     [Theory]
     [MemberData(nameof(BuiltSite.WatchedTopics), MemberType = typeof(BuiltSite))]
@@ -92,7 +92,7 @@ public sealed class FrontPageTests
         var ofTopics = topics.Append(akka).SelectMany(topic => topic!["lessons"]?.AsArray() ?? []).Select(name => $"{name}").ToList();
 
         // The lessons on programs end the course, and belong to earlier topics.
-        var onPrograms = Lab.ProgramCourse.Lessons.Select(lesson => lesson.Name).ToList();
+        var onPrograms = Workbench.ProgramCourse.Lessons.Select(lesson => lesson.Name).ToList();
         Assert.Empty(onPrograms.Except(ofTopics));
         Assert.Equal(_gallery.List("lessons").Select(lesson => lesson!.Text("name")), ofTopics.Except(onPrograms).Concat(onPrograms));
     }

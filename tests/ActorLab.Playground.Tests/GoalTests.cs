@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using ActorLab.Lab;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Playground;
 

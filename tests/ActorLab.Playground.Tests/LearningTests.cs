@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorLab.BrowserBank;
-using ActorLab.Lab;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Playground;
 

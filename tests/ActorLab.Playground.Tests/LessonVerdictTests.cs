@@ -1,8 +1,8 @@
 using ActorLab.Algorithms.Quorum;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Playground;
 

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
-using ActorLab.Lab;
 using ActorLab.Playground;
 using ActorLab.Tests.Architecture;
+using ActorLab.Workbench;
 using Akka.Configuration;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;

@@ -1,7 +1,9 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
-using ActorLab.Lab;
+using ActorLab.Exhibits;
 using ActorLab.Playground;
+using ActorLab.Site;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Playground;
 
@@ -57,7 +59,7 @@ internal sealed class Page
     }
 
     public List<string> Verdicts(string standing) =>
-        [.. Scenario.List("verdicts").Where(verdict => verdict!.Text("standing") == standing).Select(verdict => verdict!.Text("name"))];
+        [.. Scenario.List("verdicts").Where(verdict => verdict!.Text("verdict") == standing).Select(verdict => verdict!.Text("name"))];
 
     public JsonNode Use(string code) =>
         Succeeded(JsonNode.Parse(_engine.Ask(With(code, ("do", "use"), ("holders", JsonNode.Parse(Holders))).ToJsonString()))!);

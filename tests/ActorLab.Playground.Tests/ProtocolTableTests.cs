@@ -1,4 +1,5 @@
 using ActorLab.Playground;
+using ActorLab.Site;
 using ActorLab.Tests.Architecture;
 
 namespace ActorLab.Tests.Playground;

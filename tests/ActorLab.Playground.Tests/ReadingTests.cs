@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorLab.Playground;
+using ActorLab.Site;
 using ActorLab.Tests.Architecture;
 
 namespace ActorLab.Tests.Playground;
@@ -7,7 +8,7 @@ namespace ActorLab.Tests.Playground;
 /// <summary>The chapters, as the playground shows them.</summary>
 public sealed class ReadingTests
 {
-    private readonly JsonNode _gallery = BuiltSite.Json("gallery.json");
+    private readonly JsonNode _gallery = BuiltSite.Gallery();
 
     [Fact]
     public void Every_lesson_has_a_chapter() => Assert.Empty(

@@ -2,10 +2,11 @@ using System.Text.RegularExpressions;
 using ActorLab.Applications;
 using ActorLab.BankCommands;
 using ActorLab.BrowserBank;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
-using ActorLab.Tests.Architecture;
-using static ActorLab.Lab.XunitVersion;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
+using static ActorLab.Workbench.XunitVersion;
 
 namespace ActorLab.Tests.Playground;
 
@@ -22,7 +23,7 @@ public sealed class SavedBankSpecTests
         var spec = (Played(BankProperties.Answers, Slow(200)) with { AnswersFrom = 9 * Second }).ToSpec(Two);
         Assert.Matches("(?s)DelayJournal.*ServeQueue.*HealJournals", spec.Text);
         Assert.Empty(spec.LeftOut);
-        Keep(spec, "unanswered", "sharded-entity", "unanswered-request");
+        Keep(spec, "unanswered");
     }
 
     [Theory]
@@ -39,14 +40,13 @@ public sealed class SavedBankSpecTests
         var spec = (Played(BankProperties.OneInstance, new PlayedStep.Fault(Second, cut)) with { Hocon = AutoDown }).ToSpec(Two);
         Assert.Matches("(?s)IsolateAsync.*Members.Count <= 2.*AssertOneInstanceAsync.*RecoverAsync.*AssertOneInstanceAsync", spec.Text);
         Assert.Empty(spec.LeftOut);
-        Keep(spec, "split", "sharded-entity");
+        Keep(spec, "split");
     }
 
     [Fact]
     public void After_a_lasting_outage_each_kind_of_request_must_be_answered()
     {
-        var played = Played(BankProperties.Recovery) with { Requests = ["Deposit", "BalanceOf", "TakeTickets", "LastTicket", "Visit"] };
-        var spec = (played with { Hocon = "akka.cluster.singleton-proxy.singleton-name = other" }).ToSpec(Two);
+        var spec = (Played(BankProperties.Recovery) with { Hocon = "akka.cluster.singleton-proxy.singleton-name = other" }).ToSpec(Two);
         Assert.Matches(@"(?s)RecoverAsync.*await AssertRecovery.*Deposit\(account, 1\).*TakeTickets\(1\).*branch.Visit\(\)", spec.Text);
         Assert.Empty(spec.LeftOut);
         Keep(spec, "outage");
@@ -63,7 +63,7 @@ public sealed class SavedBankSpecTests
         var spec = ClusterSpec.WithSettings(Played(BankProperties.Writes), settings).ToSpec(Two);
         Assert.Matches("""(?s) Config = .*roles = \[front].*NodeConfig.*\[n2] = .*"akka.cluster.roles = \[back, audit]",""", spec.Text);
         Assert.Equal(["the setting n5.akka.cluster.roles"], spec.LeftOut);
-        Keep(spec, "roles", "sharded-entity");
+        Keep(spec, "roles");
     }
 
     [Theory]
@@ -91,7 +91,7 @@ public sealed class SavedBankSpecTests
         (KeptWrites.Name, SingleInstanceJudge.Name, AppJudges.WholeCluster, Recovery.Name),
         (BankProperties.Writes, BankProperties.OneInstance, BankProperties.WholeCluster, BankProperties.Recovery));
 
-    private static PlayedBank Played(string broken, params List<PlayedStep> steps) => new(3, ["Deposit", "BalanceOf"], steps, [broken]);
+    private static PlayedBank Played(string broken, params List<PlayedStep> steps) => new(3, steps, [broken]);
 
     private static List<PlayedStep> Slow(int millis) =>
     [
@@ -99,12 +99,7 @@ public sealed class SavedBankSpecTests
         .. Nodes.Select(node => new PlayedStep.Fault(13 * Second, new FaultAction.Journal(node))),
     ];
 
-    /// <summary>The files of a later example replace those of an earlier one.</summary>
-    private static void Keep(SavedSpec spec, string folder, params string[] examples)
-    {
-        var released = Path.Combine(Repository.Root, "src", "ActorLab.Site", "Making", "Released");
-        var sources = examples.SelectMany(name => Directory.GetFiles(Path.Combine(released, name)))
-            .GroupBy(path => Path.GetFileNameWithoutExtension(path)).ToDictionary(same => same.Key, same => File.ReadAllText(same.Last()));
-        SavedSpecTests.KeepProject(folder, spec.ToProject(sources));
-    }
+    /// <summary>The script adds the bank's source.</summary>
+    private static void Keep(SavedSpec spec, string folder) =>
+        SavedSpecTests.KeepProject(folder, spec.ToProject(new Dictionary<string, string>()));
 }

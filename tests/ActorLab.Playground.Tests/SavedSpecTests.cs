@@ -1,10 +1,11 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ActorLab.Algorithms.Raft;
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Playground;
-using static ActorLab.Lab.XunitVersion;
+using ActorLab.Workbench;
+using static ActorLab.Workbench.XunitVersion;
 
 namespace ActorLab.Tests.Playground;
 
@@ -57,7 +58,7 @@ public sealed class SavedSpecTests
         var raft = RaftAlgorithm.Value;
         var scenario = raft.Families[0].With(default(Map<string, int>));
         var name = RaftLiveness.All[0].Name;
-        var verdicts = default(Map<string, RunVerdict>).Set(name, RunVerdict.Broken);
+        var verdicts = default(Map<string, VerdictKind>).Set(name, VerdictKind.Violated);
         var spec = new PlayedRoles(raft, SpecSubject.Of(raft, "check:raft", default), scenario, [], verdicts).ToSpec(Two);
         Assert.Contains($"Assert.Fail(\"The saved run broke {name},", spec.Text, StringComparison.Ordinal);
     }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Lab;
 using ActorLab.Playground;
 using ActorLab.Workbench;

@@ -55,7 +55,7 @@ public sealed class SteeringTests
         var worlds = ModelChecker.Check(Page.Algorithms.Family("commit").With()).Distinct;
         var answer = Page.Steer("commit").Do("go", ("to", 0)).Check();
         Assert.True(answer.Flag("holds"));
-        Assert.Contains($"all {worlds:N0} worlds", answer.Text("sentence"), StringComparison.Ordinal);
+        Assert.Contains($"all {worlds:N0} states", answer.Text("sentence"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public sealed class SteeringTests
     public void A_run_that_may_stop_or_repeat_for_ever_breaks_what_must_happen_eventually(string name, string property)
     {
         var page = Page.Steer(name);
-        var target = ActorLab.Lab.CheckFamily.Find(Page.Algorithms, name).With(new Dictionary<string, int>(), new CheckWorld());
+        var target = ActorLab.Workbench.CheckFamily.Find(Page.Algorithms, name).With(new Dictionary<string, int>(), new CheckWorld());
         var story = target.Check(new CheckOptions { Properties = [property] })[property].Story!;
         Assert.Empty(page.Broken);
         page.Do("go", ("to", 0)).Follow(CheckerSetup.Of(Page.Algorithms, new Setup(name, true, [])).MovesOf(story).ToJson());
@@ -112,7 +112,7 @@ public sealed class SteeringTests
         var checker = CheckerSetup.Of(Page.Algorithms, new Setup("primary-backup", true, new() { ["writes"] = 0, ["reads"] = 0 }));
         var answer = new Question(checker, [], _ => { }).CanItBreak();
         Assert.Null(answer.Holds);
-        Assert.EndsWith("was not judged: no world has any answer that follows a write.", answer.Sentence, StringComparison.Ordinal);
+        Assert.EndsWith("was not judged: no state has any answer that follows a write.", answer.Sentence, StringComparison.Ordinal);
     }
 
     [Fact]

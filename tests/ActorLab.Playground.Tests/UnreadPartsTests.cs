@@ -1,6 +1,6 @@
 using System.Reflection;
 using System.Runtime.Loader;
-using ActorLab.Playground;
+using ActorLab.Site;
 using Akka.Configuration;
 
 namespace ActorLab.Tests.Playground;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Playground;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Playground;
 
@@ -72,7 +72,7 @@ public sealed class WatchingTests
         page.Until(shown => shown.Ending is not null);
 
         Assert.Empty(page.Broken);
-        Assert.Equal(["The code"], page.Verdicts("notJudged"));
+        Assert.Equal(["The code"], page.Verdicts("undecided"));
     }
 
     [Fact]
@@ -82,7 +82,7 @@ public sealed class WatchingTests
     public void A_write_is_answered_and_its_history_is_judged()
     {
         var page = Page.Watch("raft", """{"users": "none"}""").Until(HasLeader);
-        Assert.Contains("Linearizability", page.Verdicts("idle"));
+        Assert.Contains("Linearizability", page.Verdicts("unchecked"));
         page.Type("raft put colour blue").Until(now => now.Verdicts("holds").Contains("Linearizability"));
     }
 

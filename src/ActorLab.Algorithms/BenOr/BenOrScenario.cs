@@ -32,7 +32,7 @@ public static class BenOrScenario
             new ScenarioParameter("coin", "0 or 1 for a coin that always shows that, 2 for a fair one", 2, 0, 2),
             new ScenarioParameter("drift", "how many steps, two to a round, processes may be apart in an exploration", 2, 1, 8),
             new ScenarioParameter("crashes", "how many may crash in an exploration", 0, 0, 2),
-            new ScenarioParameter("rounds", "claim that this many rounds are enough on average, which lab simulate --runs checks; 0 for no claim", 0, 0, BenOrRounds.Max - 1),
+            new ScenarioParameter("rounds", "lab simulate --runs checks that this many rounds are enough on average; 0 for no check", 0, 0, BenOrRounds.Max - 1),
             new ScenarioParameter("liars", "how many of the last processes lie, which the protocol is not made for", 0, 0, 2),
             new ScenarioParameter("betrayal", "what liars say: 0 anything, 1 nothing, 2 the truth to every second one, 3 what they heard, 4 only lies", 0, 0, 4),
         ],

@@ -10,7 +10,7 @@ internal static class BroadcastScenario
     public static readonly ScenarioParameter RungUsed = new("rung", "1 best effort, 2 reliable, 3 FIFO, 4 causal, 5 total order", 4, 1, 5);
 
     public static readonly ScenarioParameter RungClaimed =
-        new("claim", "the rung whose properties are claimed; 0 for the one that is used", 0, 0, 5);
+        new("claim", "the rung whose properties are checked; 0 for the one that is used", 0, 0, 5);
 
     public static readonly ScenarioFamily Family = new(
         Name, "The ladder of broadcasts: best effort, reliable, FIFO, causal and total order, each built on the one below.",

@@ -15,7 +15,7 @@ internal static class LeaseLive
             _ => [],
         },
         Caption = state => (state as LockClientState)?.Phase.ToString().ToLowerInvariant(),
-        Moment = highlight => highlight.Text.Replace("holds the lock with", "got", StringComparison.Ordinal),
+        Moment = _ => "just got the lock",
         Describe = value => value switch
         {
             LeaseCommand.Acquire(var text) => text is null ? "acquire" : $"update {text}",

@@ -4,7 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Algorithms.Meetings;
 
 /// <summary>The number of the last meeting that a role called or joined.</summary>
-internal sealed record MeetingDisk(long Number);
+public sealed record MeetingDisk(long Number);
 
 /// <param name="Disk">What survives a crash.</param>
 /// <param name="Operation">That of the user who waits.</param>

@@ -6,17 +6,17 @@ namespace ActorLab.Algorithms.Meetings;
 /// <summary>What a member reports to the convener.</summary>
 /// <param name="Decision">Its value and round.</param>
 /// <param name="Missed">In a synchronous protocol, the nodes of which a message did not come in its round.</param>
-internal sealed record Conclusion(Decision Decision, Set<NodeId> Missed);
+public sealed record Conclusion(Decision Decision, Set<NodeId> Missed);
 
 /// <summary>
 /// A message of the protocol, a conclusion for the convener, or neither, which is the convener's call. Whichever reaches a member first
 /// makes it join the meeting.
 /// </summary>
-internal sealed record Letter<TMessage>(Instance Meeting, TMessage? Said, Conclusion? Conclusion)
+public sealed record Letter<TMessage>(Instance Meeting, TMessage? Said, Conclusion? Conclusion)
     where TMessage : class;
 
 /// <summary>What the loyal members have reported, as far as the convener has heard.</summary>
-internal sealed record Minutes(Tally Tally, Set<NodeId> Missed)
+public sealed record Minutes(Tally Tally, Set<NodeId> Missed)
 {
     public bool IsComplete => Tally.Decisions.Count == Tally.Plan.Loyal.Count;
 

@@ -5,7 +5,7 @@ using ActorLab.Core.Figures;
 namespace ActorLab.Algorithms.Meetings;
 
 /// <summary>What the protocols that run in meetings have in common on a cluster: placements, properties and answers.</summary>
-internal static class MeetingForm
+public static class MeetingForm
 {
     public const string MemberRole = "process";
 

@@ -7,13 +7,13 @@ namespace ActorLab.Algorithms.Meetings;
 /// <param name="Disk">After a crash it stays out of the meeting that it had joined, having forgotten what it said.</param>
 /// <param name="Meeting">The one that it takes part in.</param>
 /// <param name="Process">The protocol's state in that meeting.</param>
-internal sealed record MemberState<TState>(MeetingDisk Disk, Instance? Meeting, TState? Process) : IOnDisk<MeetingDisk>
+public sealed record MemberState<TState>(MeetingDisk Disk, Instance? Meeting, TState? Process) : IOnDisk<MeetingDisk>
     where TState : class;
 
 /// <summary>Runs a fresh process of a protocol for each meeting. The process must start all its timers anew when it boots.</summary>
 /// <param name="cast">Makes the process that a node runs.</param>
 /// <param name="conclude">Given the states before and after a turn, returns the decision that the turn made, if any.</param>
-internal sealed class Member<TState, TMessage>(
+public sealed class Member<TState, TMessage>(
     Func<Decide, NodeId, IRole<TState, ConsensusDisk, TMessage>> cast, Func<TState, TState, Conclusion?> conclude)
     : IRole<MemberState<TState>, MeetingDisk, Letter<TMessage>>
     where TState : class, IOnDisk<ConsensusDisk>

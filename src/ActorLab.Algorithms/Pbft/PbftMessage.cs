@@ -65,7 +65,7 @@ public abstract record PbftMessage
     public sealed record Page(Seq<string> Digests, Seq<byte> Bytes) : PbftMessage;
 
     /// <summary>Requests that travel together.</summary>
-    internal sealed record Bundle(Seq<Request> Requests) : PbftMessage
+    public sealed record Bundle(Seq<Request> Requests) : PbftMessage
     {
         public static PbftMessage Of(Seq<Request> requests) => requests is [var only] ? only : new Bundle(requests);
     }

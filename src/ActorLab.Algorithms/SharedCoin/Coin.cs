@@ -5,7 +5,7 @@ using static ActorLab.Algorithms.SharedCoin.CoinMessage;
 namespace ActorLab.Algorithms.SharedCoin;
 
 /// <summary>What a process waits for in a toss.</summary>
-internal enum TossStep
+public enum TossStep
 {
     Begin,
     Coins,
@@ -18,7 +18,7 @@ internal enum TossStep
 /// <param name="Coins">The local coins that have reached it directly, until it has sent its set.</param>
 /// <param name="Senders">Whose sets it has, until it is done.</param>
 /// <param name="Seen">All coins in those sets.</param>
-internal sealed record Toss(TossStep Step, Map<NodeId, int> Coins, Set<NodeId> Senders, Map<NodeId, int> Seen)
+public sealed record Toss(TossStep Step, Map<NodeId, int> Coins, Set<NodeId> Senders, Map<NodeId, int> Seen)
 {
     public static Toss None { get; } = new(TossStep.Begin, default, default, default);
 
@@ -32,7 +32,7 @@ internal sealed record Toss(TossStep Step, Map<NodeId, int> Coins, Set<NodeId> S
 /// </summary>
 /// <param name="nodes">All n of them.</param>
 /// <param name="t">How many may crash.</param>
-internal class Coin(Set<NodeId> nodes, int t)
+public class Coin(Set<NodeId> nodes, int t)
 {
     public Set<NodeId> Nodes => nodes;
 

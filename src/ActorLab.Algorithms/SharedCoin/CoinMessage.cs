@@ -4,7 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Algorithms.SharedCoin;
 
 /// <summary>The two messages of a toss, and those of the protocol that uses it. Each round has its own toss.</summary>
-internal abstract record CoinMessage
+public abstract record CoinMessage
 {
     /// <summary>myCoin: the sender's local coin.</summary>
     public sealed record MyCoin(int Round, int Value) : CoinMessage;

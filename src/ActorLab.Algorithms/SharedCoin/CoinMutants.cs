@@ -4,7 +4,7 @@ using static ActorLab.Algorithms.SharedCoin.CoinScenario;
 namespace ActorLab.Algorithms.SharedCoin;
 
 /// <summary>Coins that are less shared than they should be.</summary>
-internal static class CoinMutants
+public static class CoinMutants
 {
     public static Seq<Mutant> All { get; } =
     [

@@ -9,7 +9,7 @@ namespace ActorLab.Algorithms.SharedCoin;
 /// <param name="BenOr">The state of Ben-Or's own process.</param>
 /// <param name="Tosses">Of its round and of later ones.</param>
 /// <param name="Held">Proposals that wait for the coin of their round.</param>
-internal sealed record SharedBenOrState(BenOrState BenOr, Map<int, Toss> Tosses, Map<(int Round, Address From), int?> Held)
+public sealed record SharedBenOrState(BenOrState BenOr, Map<int, Toss> Tosses, Map<(int Round, Address From), int?> Held)
     : IConsensusState
 {
     /// <summary>The round of its decision; 0 before.</summary>
@@ -33,7 +33,7 @@ internal sealed record SharedBenOrState(BenOrState BenOr, Map<int, Toss> Tosses,
 /// </summary>
 /// <param name="coin">The shared coin, which also names the processes.</param>
 /// <param name="inputs">In the order of the processes; empty for any.</param>
-internal sealed class SharedBenOr(Coin coin, Seq<int> inputs) : IRole<SharedBenOrState, ConsensusDisk, CoinMessage>
+public sealed class SharedBenOr(Coin coin, Seq<int> inputs) : IRole<SharedBenOrState, ConsensusDisk, CoinMessage>
 {
     private readonly Seq<Address> _processes = [.. coin.Nodes.Select(MeetingForm.MemberAt)];
 

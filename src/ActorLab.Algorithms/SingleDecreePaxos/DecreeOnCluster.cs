@@ -16,7 +16,7 @@ internal static class DecreeOnCluster
         "Single-decree Paxos: proposers, acceptors and learners that choose one value, for good.",
         request => request.Parameters.IsEmpty
             ? PaxosScenario.OnNodes(request.Nodes.Count) with { Name = Name }
-            : throw new FormatException($"{Name} takes no parameters: check:{PaxosScenario.Name} takes those of lab check {PaxosScenario.Name}."))
+            : throw new FormatException("This scenario takes no parameters: check:single-decree-paxos takes those of lab check."))
     {
         FirstCommand = "decree propose blue",
         Live = DecreeLive.Form,

@@ -9,7 +9,7 @@ internal static class TwoGeneralsScenario
     public const string Name = "two-generals";
 
     public static readonly ScenarioParameter ClaimsAgreement =
-        ScenarioParameter.Switch("agreement", "also claim Agreement, which one lost messenger breaks", isOn: true);
+        ScenarioParameter.Switch("agreement", "also check Agreement, which one lost messenger breaks", isOn: true);
 
     public static readonly ScenarioFamily Family = new(
         Name, "Two generals: no number of acknowledgements lets them agree over a link that loses messages.",

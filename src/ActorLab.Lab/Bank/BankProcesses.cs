@@ -3,7 +3,9 @@ using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.BankCommands;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Inspection;
 
 namespace ActorLab.Lab;
 

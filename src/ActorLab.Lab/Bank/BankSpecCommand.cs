@@ -1,7 +1,8 @@
 using ActorLab.Applications;
 using ActorLab.BankCommands;
+using ActorLab.Checking;
 using ActorLab.Console;
-using ActorLab.Core;
+using ActorLab.Controller;
 using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
@@ -28,9 +29,8 @@ internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, AppRequest
             .. Typed,
             .. record.All.Select(fault => new PlayedStep.Fault(fault.At, fault.Action)),
         ];
-        var broken = app.Verdicts().Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => verdict.Name);
-        Seq<string> requests = ["Deposit", "BalanceOf", "TakeTickets", "LastTicket", "Visit", "KnownVisits", "DisplayedTicket"];
-        var spec = new PlayedBank(nodes, requests, [.. steps.OrderBy(step => step.At)], [.. broken]).ToSpec(xunit);
+        var broken = app.Verdicts().Where(verdict => verdict.Verdict == VerdictKind.Violated).Select(verdict => verdict.Name);
+        var spec = new PlayedBank(nodes, [.. steps.OrderBy(step => step.At)], [.. broken]).ToSpec(xunit);
         return Task.FromResult((spec, spec.ToProject(ReadSources())));
     }
 

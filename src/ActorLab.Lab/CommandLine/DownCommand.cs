@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using ActorLab.Console;
+using ActorLab.Controller;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;

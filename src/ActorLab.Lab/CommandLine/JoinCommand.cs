@@ -3,7 +3,9 @@ using System.Globalization;
 using System.Net;
 using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;

@@ -2,14 +2,17 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.Text.Json;
 using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Exhibits;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
 
 /// <summary>The command line of <c>lab</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LabCommandLine
 {
     /// <summary>Commands of other assemblies are lambdas, so that only the assembly of the one that is asked for is loaded.</summary>
@@ -35,7 +38,7 @@ public static class LabCommandLine
         ["judge"] = _ => JudgeCommand.Build(),
         ["grade"] = GradeCommand.Build,
         ["bench"] = known => AppBench.AddTo(BenchCommand.Build(known, TemporaryPage.Start)),
-        ["experiment"] = known => Experiment.ExperimentCommand.Build(known, TemporaryPage.Start, PbmIo.OfProcess),
+        ["experiment"] = known => Exhibits.Experiment.ExperimentCommand.Build(known, TemporaryPage.Start, PbmIo.OfProcess),
         ["node"] = _ => NodeCommand.Build(),
     };
 
@@ -66,14 +69,26 @@ public static class LabCommandLine
             }
 
             parsed = Parse(arguments);
-            if (parsed.Errors.Count > 0 && parsed.Action is not HelpAction)
+            if (parsed.Action is HelpAction)
+            {
+                await System.Console.Out.WriteAsync(LabHelp.Of(arguments[0], parsed)).ConfigureAwait(false);
+                return ExitCode.Success;
+            }
+
+            if (parsed.Errors.Count > 0)
             {
                 return Fail(error, Refusals.WrongFile(parsed) ?? Refusals.SentenceOf(parsed), badInput);
             }
 
-            if (parsed.Action is not HelpAction && Refusals.SwitchAmongFiles(parsed) is { } sentence)
+            if (Refusals.SwitchAmongFiles(parsed) is { } sentence)
             {
                 return Fail(error, sentence, badInput);
+            }
+
+            // The process behind --detach gets the same names, and nobody has typed them there.
+            if (!arguments.Contains("--background") && Aliases.WhichPaxos(arguments[0], parsed) is { } which)
+            {
+                await error.WriteLineAsync(which).ConfigureAwait(false);
             }
 
             // Termination is the commands' own business: `up` has nodes to end first.
@@ -89,7 +104,7 @@ public static class LabCommandLine
             if (arguments.Contains("--json"))
             {
                 System.Console.Out.WriteLine(JsonSerializer.Serialize(
-                    new { Verdict = "unknown", Reason = reason, Exit = ExitCode.Undecided }, OutputJson.Options));
+                    new { Verdict = VerdictKind.Undecided.ToWord(), Reason = reason, Exit = ExitCode.Undecided }, OutputJson.Options));
             }
 
             return Fail(error, reason, ExitCode.Undecided);

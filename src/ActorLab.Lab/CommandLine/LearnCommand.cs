@@ -1,6 +1,8 @@
 using System.CommandLine;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -22,7 +24,7 @@ internal static class LearnCommand
         var command = new Command(
             "learn",
             "Take a guided lesson: reach goals by hand. It starts a lab of its own, which ends with it.\n"
-            + "Exit code 1 if a step of a lesson that plays by itself does not come true.");
+            + "Exit code 1 if a lesson plays by itself and one of its steps fails.");
         command.Arguments.Add(Which);
         command.Options.Add(Play);
         command.SetAction(parsed => parsed.GetValue(Which) is { } which ? Learn(Find(which), parsed.GetRequiredValue(Play)) : List());

@@ -1,5 +1,7 @@
 using System.CommandLine;
 using ActorLab.Cluster;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 

@@ -3,7 +3,9 @@ using ActorLab.Applications;
 using ActorLab.BankCommands;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -14,7 +16,7 @@ internal static class UpCommand
     private static readonly Option<int> Nodes = Switches.Number("--nodes", "How many nodes", 5, 1, 9);
     private static readonly Option<string> Store = new("--store")
     {
-        Description = "Where they keep their disks: sqlite, postgres=CONNECTION (both synced on every commit) or memory. "
+        Description = "Where the nodes keep their data: sqlite, postgres=CONNECTION (both synced on every commit) or memory. "
             + $"postgres alone reads the connection string from {PostgresStore.Variable}, which keeps a password off the command line",
         HelpName = "STORE",
         DefaultValueFactory = _ => "sqlite",
@@ -37,7 +39,7 @@ internal static class UpCommand
         "--without", "Nodes to leave stopped, separated by commas; node start starts them", "NODES", "");
 
     private static readonly Option<bool> Record = Switches.Flag(
-        "--record", "Write every turn to SCENARIO.recording.jsonl in each node's folder, for lab replay");
+        "--record", "Record every step of the algorithms in SCENARIO.recording.jsonl in each node's folder, for lab replay");
 
     private static readonly Option<bool> Tls = Switches.Flag(
         "--tls", "Use TLS between nodes, and reject peers without the lab's certificate");
@@ -50,7 +52,7 @@ internal static class UpCommand
 
     public static Command Build(AlgorithmSet algorithms)
     {
-        var names = string.Join(", ", algorithms.All.SelectMany(algorithm => algorithm.OnCluster).Select(form => form.Name));
+        var names = string.Join(", ", algorithms.All.SelectMany(one => one.OnCluster).Select(form => Aliases.FullName(form.Name)));
         var run = Switches.Text(
             "--run",
             $"Scenarios to start, separated by commas, or none: {names}, or one from lab check --list "

@@ -1,5 +1,7 @@
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Programs;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 

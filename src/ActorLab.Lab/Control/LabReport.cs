@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
+using ActorLab.Controller;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;
 
 /// <summary>What <c>lab status</c> shows and <c>GET /lab</c> answers.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LabReport(
     LabState State,
     LabShape Shape,
@@ -21,8 +21,6 @@ public sealed record LabReport(
 
     /// <summary>The version of ActorLab that the lab runs; null from one that is too old to say.</summary>
     public string? Version { get; init; }
-
-    public static Task<LabReport> Of(LabContext lab, CancellationToken stopped) => Of(lab.Lab, stopped);
 
     internal static async Task<LabReport> Of(RunningLab lab, CancellationToken stopped)
     {
@@ -58,7 +56,6 @@ public sealed record LabReport(
 /// <param name="Parameters">As it was started.</param>
 /// <param name="HasLeaders">Whether its algorithm has any.</param>
 /// <param name="Leader">The node that leads now; null while there is none.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ScenarioReport(string Name, IReadOnlyDictionary<string, int> Parameters, bool HasLeaders, string? Leader);
 
 /// <param name="Name">Such as <c>n1</c>.</param>
@@ -66,7 +63,6 @@ public sealed record ScenarioReport(string Name, IReadOnlyDictionary<string, int
 /// <param name="Pid">Null where there is no process.</param>
 /// <param name="Member">Its own view of its place in the Akka cluster; null when it does not answer.</param>
 /// <param name="UptimeSeconds">Null when it does not answer.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeReport(string Name, NodeLife Life, int? Pid, string? Member, double? UptimeSeconds)
 {
     /// <summary>Why the Akka cluster or the lab ended its process, or why a role there cannot work; null if neither is so.</summary>

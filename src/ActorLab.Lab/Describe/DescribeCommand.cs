@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;

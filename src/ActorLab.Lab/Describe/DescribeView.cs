@@ -1,6 +1,7 @@
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -59,7 +60,7 @@ internal sealed class DescribeView(IRenderer renderer)
             judged.Add($"after the faults, the nodes answer {which} again");
         }
 
-        Rows("judged", draft.HasCluster || operations > 0 ? judged : ["nothing yet: a run is undecided until you add an operation"]);
+        Rows("checked", draft.HasCluster || operations > 0 ? judged : ["nothing yet: a run is undecided until you add an operation"]);
         string[] unseen = failures == 0 ? []
             : [$"what failed above and is left out ({Counted.Of(failures, "request")}): no run sends that, so all runs may hold"];
         Rows("not judged",

@@ -2,9 +2,13 @@ using System.CommandLine;
 using System.Reflection;
 using System.Xml.Linq;
 using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Exercises;
+using ActorLab.Exhibits;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -39,7 +43,7 @@ internal static class GradeCommand
 
     public static XDocument JUnitOf(Grade grade) => JUnitFile.Of($"lab grade {grade.Task}", [.. grade.Parts.Select(part => new JUnitCase(
         grade.Task, $"{part.Name} ({part.MaxPoints} points)", part.Seconds, part.Verdict,
-        part.Verdict == RunVerdict.Broken ? part.Property ?? "broken" : null, part.Sentence, part.Story))]);
+        part.Verdict == VerdictKind.Violated ? part.Property ?? "broken" : null, part.Sentence, part.Story))]);
 
     private static async Task<int> Run(AlgorithmSet algorithms, ParseResult parsed)
     {

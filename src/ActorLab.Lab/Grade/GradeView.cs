@@ -1,5 +1,9 @@
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Exercises;
+using ActorLab.Exhibits;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -23,18 +27,18 @@ internal sealed class GradeView(OutputWriter output)
             grade.Parts.Select(part => new Cell[]
             {
                 Cell.Strong(part.Name), part.Host,
-                part.Verdict == RunVerdict.NotReached ? Cell.Dim("not run") : TestWords.WordOf(part.Verdict),
+                part.Verdict == VerdictKind.NotJudged ? Cell.Dim("not run") : TestWords.WordOf(part.Verdict),
                 $"{part.Points}/{part.MaxPoints}", part.Summary,
             }));
-        foreach (var part in grade.Parts.Where(part => part.Verdict != RunVerdict.NotReached))
+        foreach (var part in grade.Parts.Where(part => part.Verdict != VerdictKind.NotJudged))
         {
-            var tone = part.Verdict switch { RunVerdict.Holds => Tone.Dim, RunVerdict.Broken => Tone.Bad, _ => Tone.Warn };
+            var tone = part.Verdict switch { VerdictKind.Holds => Tone.Dim, VerdictKind.Violated => Tone.Bad, _ => Tone.Warn };
             output.Line($"{part.Name}: {SafeText.Shorten(part.Sentence, MaxSentence)}", tone);
         }
 
         if (grade.Parts.Where(part => part.Story.Count > 0).MinBy(part => part.Steps) is { Steps: { } steps } shortest)
         {
-            output.Line($"The shortest story is that of {shortest.Name}, in {Counted.Of(steps, "step")}:", Tone.Strong);
+            output.Line($"The shortest trace is that of {shortest.Name}, in {Counted.Of(steps, "step")}:", Tone.Strong);
             foreach (var line in shortest.Story)
             {
                 output.Line(line, line.TrimStart().StartsWith(StoryWords.Mark, StringComparison.Ordinal) ? Tone.Warn : Tone.Plain);
@@ -51,6 +55,6 @@ internal sealed class GradeView(OutputWriter output)
 
         output.Line(
             $"{grade.Task}: {grade.Points} of {grade.MaxPoints} points, in {grade.Seconds:0.0} s",
-            grade.Verdict == RunVerdict.Holds ? Tone.Good : Tone.Strong);
+            grade.Verdict == VerdictKind.Holds ? Tone.Good : Tone.Strong);
     }
 }

@@ -2,6 +2,8 @@ using System.Diagnostics;
 using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
+using ActorLab.Inspection;
 
 namespace ActorLab.Lab;
 

@@ -1,8 +1,10 @@
 using ActorLab.Applications;
 using ActorLab.BankCommands;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 

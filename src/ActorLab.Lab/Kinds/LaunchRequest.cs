@@ -1,3 +1,5 @@
+using ActorLab.Controller;
+
 namespace ActorLab.Lab;
 
 /// <summary>What <c>lab up</c> gives a lab to start with.</summary>

@@ -1,5 +1,7 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -15,8 +17,11 @@ internal sealed class RoleLab(LabParts parts)
     public override IEnumerable<string> SuggestedCommands => Suggestions.For(Parts.Options, Parts.HasResolver);
 
     public override string? LessonHint => Suggestions.LessonOf(Parts.Options) is not { } lesson ? null
-        : LessonSetUp.WhyNot(lesson, hasNodes: true) is null ? $"lesson start {lesson.Name} begins the whole lesson."
-        : $"lab learn {lesson.Name} has the whole lesson.";
+        : LessonSetUp.WhyNot(lesson, hasNodes: true) is null
+            ? $"lesson start {AlgorithmIndex.Known.FullName(lesson.Name)} begins the whole lesson."
+            : $"lab learn {AlgorithmIndex.Known.FullName(lesson.Name)} has the whole lesson.";
+
+    protected override string ScenarioName(string name) => Aliases.Scenario(name);
 
     public override IEnumerable<string> ScenarioPalettes => AlgorithmIndex.FormNames;
 

@@ -109,6 +109,9 @@ internal abstract class RunningLab : IAsyncDisposable
     /// <exception cref="BadInput">The plan cannot strike these nodes.</exception>
     protected virtual void RequirePossible(FaultPlan plan) => PlanCheck.Require(plan);
 
+    /// <summary>The name that nodes have for a scenario that the user has typed.</summary>
+    protected virtual string ScenarioName(string name) => name;
+
     /// <exception cref="BadInput">The rule cannot strike these nodes.</exception>
     protected virtual void RequirePossible(LinkRule rule) => PlanCheck.Require(rule, sentence => new BadInput(sentence));
 
@@ -135,7 +138,8 @@ internal abstract class RunningLab : IAsyncDisposable
 
     private LinkRule Admit(LinkRule rule)
     {
-        RequirePossible(rule);
-        return rule with { Id = Parts.Faults.NextRule(Parts.Faults.Current) };
+        var named = rule with { Scenario = rule.Scenario is { } name ? ScenarioName(name) : null };
+        RequirePossible(named);
+        return named with { Id = Parts.Faults.NextRule(Parts.Faults.Current) };
     }
 }

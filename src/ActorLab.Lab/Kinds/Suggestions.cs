@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -17,12 +19,12 @@ internal static partial class Suggestions
         var nodes = Started(options);
         if (LessonOf(options) is { } lesson && nodes.Count >= 3 && Opening(lesson, nodes) is { Count: > 1 } opening)
         {
-            return opening;
+            return opening.Select(Aliases.FullName);
         }
 
         var first = FirstOf(options)?.FirstCommand;
         var fits = !string.IsNullOrEmpty(first) && NodeName().Matches(first).All(name => nodes.Contains(name.Value));
-        return [.. fits ? [first!] : Seq<string>.Empty, Status(options), .. Faults(options, hasResolver)];
+        return [.. fits ? [Aliases.FullName(first!)] : Seq<string>.Empty, Status(options), .. Faults(options, hasResolver)];
     }
 
     /// <summary>The nodes that run from the start.</summary>
@@ -48,7 +50,8 @@ internal static partial class Suggestions
             .Take(MaxFromLesson),
     ];
 
-    public static string Status(UpOptions options) => FirstOf(options) is { } first ? $"{first.Name} status" : "scenario list";
+    public static string Status(UpOptions options) =>
+        FirstOf(options) is { } first ? $"{Aliases.FullName(first.Name)} status" : "scenario list";
 
     /// <summary>The resolver ends every node that is not in a majority, so it gets one fault at a time, and none among two nodes.</summary>
     private static Seq<string> Faults(List<string> nodes, bool hasResolver, bool mayRestart) => (nodes, hasResolver) switch

@@ -1,6 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using ActorLab.Console;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -14,7 +16,6 @@ namespace ActorLab.Lab;
 /// The console's port: <c>/pbm</c> for palettes, <c>/live</c> for the page, <c>/lab</c> for <c>lab status</c> and <c>lab down</c>. The port is taken
 /// first and the token is made then, so that a second lab never overwrites the token of the first.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ConsolePort : IAsyncDisposable
 {
     private readonly Socket _socket;
@@ -47,8 +48,6 @@ public sealed class ConsolePort : IAsyncDisposable
     }
 
     /// <summary>Answers from now on.</summary>
-    public Task Open(LabContext lab, string token, Action stop) => Open(lab.Lab, token, stop);
-
     internal async Task Open(RunningLab lab, string token, Action stop)
     {
         // The other builders obey an appsettings.json in the user's folder, and watch every file below it, journals included.

@@ -1,11 +1,12 @@
 using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
 /// <summary><c>lab up --detach</c>: starts the controller in the background and waits until it is ready.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Detached
 {
     /// <returns>0 when the lab is ready; else what the controller answered.</returns>

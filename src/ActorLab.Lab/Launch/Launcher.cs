@@ -1,13 +1,14 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Serilog.Core;
 using Spectre.Console;
 
 namespace ActorLab.Lab;
 
 /// <summary>The controller: what <c>lab up</c> runs in its own process until the lab ends.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Launcher
 {
     /// <summary>The line that tells the process in front that the one in the background is ready.</summary>

@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
 using System.CommandLine;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 

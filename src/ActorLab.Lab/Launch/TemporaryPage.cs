@@ -1,3 +1,4 @@
+using ActorLab.Controller;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -92,7 +93,8 @@ internal static class LessonNames
                 MutantsCommand.Asked(algorithms, name);
                 break;
             case "experiment":
-                var all = Experiment.ExperimentCommand.Build(algorithms, (_, _, _) => throw new UnreachableException(), PbmIo.OfProcess);
+                var all = Exhibits.Experiment.ExperimentCommand.Build(
+                    algorithms, (_, _, _) => throw new UnreachableException(), PbmIo.OfProcess);
                 RequireAmong("experiment", [name], [.. all.Subcommands.SelectMany(one => one.Aliases.Prepend(one.Name))]);
                 break;
         }

@@ -1,5 +1,6 @@
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -57,7 +58,9 @@ internal sealed class LessonView(OutputWriter output, bool? hasShortcuts)
             case LessonPhase.Finished:
                 output.Line("");
                 output.Line(state.Summary, Tone.Strong);
-                Paragraph(AlgorithmIndex.Course.After(state.Plan) is { } next ? $"Next is \"{next.Title}\": lab learn {next.Name}" : "");
+                Paragraph(AlgorithmIndex.Course.After(state.Plan) is { } next
+                    ? $"Next is \"{next.Title}\": lab learn {AlgorithmIndex.Known.FullName(next.Name)}"
+                    : "");
                 Hint("You can go on experimenting; exit ends the lab.", "The lab stays as the lesson left it.");
                 break;
         }

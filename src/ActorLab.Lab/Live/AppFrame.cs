@@ -1,7 +1,9 @@
 using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Inspection;
 
 namespace ActorLab.Lab;
 
@@ -38,7 +40,7 @@ internal sealed class AppFrame(Supervisor supervisor, Func<string, NodeWatch> wa
         return frame with
         {
             Nodes = [.. frame.Nodes.UnionBy(_added.Select(node => node.Frame), node => node.Name)],
-            Scenarios = [Scenario() with { Parts = AppParts.Of(frame.Akka as AkkaFrame) }],
+            Scenarios = [Scenario()],
             Akka = frame.Akka is AkkaFrame akka ? akka with { Starved = starved } : null,
             IsApplication = true,
         };

@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
-using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Workbench;
 
 namespace ActorLab.Lab;

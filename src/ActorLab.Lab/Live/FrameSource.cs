@@ -1,4 +1,5 @@
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;

@@ -4,7 +4,9 @@ using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using Serilog;
 
 namespace ActorLab.Lab;

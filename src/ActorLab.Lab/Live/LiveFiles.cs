@@ -1,4 +1,5 @@
 using ActorLab.Console;
+using ActorLab.Workbench;
 using Microsoft.AspNetCore.Http;
 
 namespace ActorLab.Lab;

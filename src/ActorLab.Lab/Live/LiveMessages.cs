@@ -1,8 +1,9 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Inspection;
 
 namespace ActorLab.Lab;
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Core.Figures;
 using ActorLab.Workbench;

@@ -1,5 +1,7 @@
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Workbench;
 
@@ -16,7 +18,7 @@ internal sealed class LivePictures(NodeSurvey survey, NodeClient client, FaultRe
     {
         var watch = judge.Find(plan);
         var broken = watch?.Verdicts(0, null)
-            .FirstOrDefault(verdict => verdict.Name == property && verdict.Verdict == RunVerdict.Broken);
+            .FirstOrDefault(verdict => verdict.Name == property && verdict.Verdict == VerdictKind.Violated);
         var turns = broken is not null ? watch!.SceneOf(broken.Name) : watch is { HasGap: false } ? watch.Recent.All() : null;
         if (broken is not null && answer?.TurnAmong(watch!.Recent.All()) is { } answering)
         {

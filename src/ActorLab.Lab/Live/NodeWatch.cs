@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;

@@ -1,5 +1,7 @@
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Programs;
 using ActorLab.Workbench;
@@ -22,7 +24,8 @@ internal sealed class ProgramFrame(Supervisor supervisor, LabTime time, LiveLab 
     public static IReadOnlyList<LiveVerdict> VerdictsOf(LivePrograms bin) =>
     [
         .. bin.Diaries.FirstBreach is { } breach
-            ? [new LiveVerdict("Protocol", "Nodes write only well-formed messages.", RunVerdict.Broken, breach.At, Shown(breach.Sentence))]
+            ? [new LiveVerdict(
+                "Protocol", "Nodes write only well-formed messages.", VerdictKind.Violated, breach.At, Shown(breach.Sentence))]
             : Array.Empty<LiveVerdict>(),
         .. bin.Load.Findings.Select(finding => new LiveVerdict(
             finding.Name, bin.Workload.Promise, finding.Verdict, finding.At ?? 0, Shown(finding.Sentence))),

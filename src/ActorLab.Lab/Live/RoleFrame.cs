@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Core.Figures;
 

@@ -1,7 +1,10 @@
 using System.Collections.Concurrent;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Exhibits;
+using ActorLab.Workbench;
 using Serilog;
 
 namespace ActorLab.Lab;

@@ -1,7 +1,10 @@
 using System.CommandLine;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Programs;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -58,21 +61,21 @@ internal static class GlomersCommand
         var (verdict, remark) = await Try(challenge, parsed, new TestView(renderer, io.OutIsTerminal), signals.Token).ConfigureAwait(false);
         output.Line($"Challenge {challenge.Name} is ", verdict switch
         {
-            RunVerdict.Holds => Cell.Good("passed."),
-            RunVerdict.Broken => Cell.Bad("not passed."),
+            VerdictKind.Holds => Cell.Good("passed."),
+            VerdictKind.Violated => Cell.Bad("not passed."),
             _ => Cell.Warn("undecided."),
         });
-        if (verdict == RunVerdict.Undecided)
+        if (verdict == VerdictKind.Undecided)
         {
             return ExitCode.Undecided;
         }
 
-        store.Save(challenge, new ChallengeAttempt(verdict == RunVerdict.Holds, DateTimeOffset.Now, bin, remark));
-        return verdict == RunVerdict.Holds ? ExitCode.Success : ExitCode.Failed;
+        store.Save(challenge, new ChallengeAttempt(verdict == VerdictKind.Holds, DateTimeOffset.Now, bin, remark));
+        return verdict == VerdictKind.Holds ? ExitCode.Success : ExitCode.Failed;
     }
 
     /// <summary>It stops at the first run that is not valid, or misses a limit.</summary>
-    private static async Task<(RunVerdict, string Remark)> Try(
+    private static async Task<(VerdictKind, string Remark)> Try(
         Challenge challenge, ParseResult parsed, TestView view, CancellationToken stopped)
     {
         string[] given =
@@ -97,24 +100,24 @@ internal static class GlomersCommand
             catch (CommandFailed e)
             {
                 Array.ForEach(e.Message.Split('\n'), line => view.Tell(line, Tone.Bad));
-                return (stopped.IsCancellationRequested ? RunVerdict.Undecided : RunVerdict.Broken, e.Message.Split('\n')[0]);
+                return (stopped.IsCancellationRequested ? VerdictKind.Undecided : VerdictKind.Violated, e.Message.Split('\n')[0]);
             }
 
             view.Show(record);
-            var limits = figures is null && record.Verdict == RunVerdict.Holds ? LimitsOf(challenge, record.Program!) : [];
+            var limits = figures is null && record.Verdict == VerdictKind.Holds ? LimitsOf(challenge, record.Program!) : [];
             limits.ForEach(limit => view.Tell($"{(limit.IsMet ? "met" : "missed"),-12}{limit.Text}", limit.IsMet ? Tone.Good : Tone.Bad));
             view.Tell("");
-            if (record.Verdict != RunVerdict.Holds || limits.Exists(limit => !limit.IsMet))
+            if (record.Verdict != VerdictKind.Holds || limits.Exists(limit => !limit.IsMet))
             {
                 // Late messages raise the latencies, and make nodes retry.
-                var missed = record.Program!.WasLate ? RunVerdict.Undecided : RunVerdict.Broken;
+                var missed = record.Program!.WasLate ? VerdictKind.Undecided : VerdictKind.Violated;
                 return limits.Count > 0 ? (missed, limits.Find(limit => !limit.IsMet).Text) : (record.Verdict, record.Sentence);
             }
 
             figures ??= FiguresOf(record.Program!);
         }
 
-        return (RunVerdict.Holds, figures + (parsed.GetRequiredValue(ProgramSwitches.Lenient) ? "; lenient" : ""));
+        return (VerdictKind.Holds, figures + (parsed.GetRequiredValue(ProgramSwitches.Lenient) ? "; lenient" : ""));
     }
 
     private static List<(string Text, bool IsMet)> LimitsOf(Challenge challenge, ProgramRecord run) =>

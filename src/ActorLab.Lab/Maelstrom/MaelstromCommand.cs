@@ -1,7 +1,10 @@
 using System.CommandLine;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Programs;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -80,8 +83,8 @@ internal static class MaelstromCommand
                 view.Show(record);
                 (exit, var last, var tone) = record switch
                 {
-                    { Verdict: RunVerdict.Holds } => (ExitCode.Success, "Everything looks good!", Tone.Good),
-                    { Verdict: RunVerdict.Undecided } => (Unknown, "Errors occurred during analysis, but no anomalies found.", Tone.Warn),
+                    { Verdict: VerdictKind.Holds } => (ExitCode.Success, "Everything looks good!", Tone.Good),
+                    { Verdict: VerdictKind.Undecided } => (Unknown, "Errors occurred during analysis, but no anomalies found.", Tone.Warn),
                     { Failure: ProgramRunNodes.KeepRunning } => (Aborted, "Analysis invalid! A node did not keep running.", Tone.Bad),
                     _ => (ExitCode.Failed, "Analysis invalid!", Tone.Bad),
                 };

@@ -1,8 +1,10 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Programs;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -39,13 +41,14 @@ internal static partial class MaelstromSwitches
 
     private static readonly Argument<string[]> Rest = new("arguments") { Description = "For the program, usually after --" };
     private static readonly Option<string> NodeCount = ProgramSwitches.Text(
-        "--node-count", "So many nodes, named from n0; otherwise n1 to n5", "N");
+        "--node-count", "How many nodes, named from n0; otherwise n1 to n5", "N");
     private static readonly Option<string[]> Node = new(
         "--node", "-n")
     { Description = "The name of a node; repeatable", HelpName = "NAME" };
     private static readonly Option<string> Nodes = ProgramSwitches.Text("--nodes", "Names of nodes, separated by commas", "NAMES");
     private static readonly Option<string> NodesFile = ProgramSwitches.Text("--nodes-file", "Names of nodes, one a line", "FILE");
-    private static readonly Option<string> TimeLimit = ProgramSwitches.Text("--time-limit", "How long the clients ask", "SECONDS", "60");
+    private static readonly Option<string> TimeLimit =
+        ProgramSwitches.Text("--time-limit", "How long the clients send requests", "SECONDS", "60");
     private static readonly Option<string> Rate = ProgramSwitches.Text("--rate", "Requests a second, of all clients together", "RATE", "5");
     private static readonly Option<string> Nemesis = ProgramSwitches.Text(
         "--nemesis", "partition, kill or pause, separated by commas", "FAULTS");

@@ -1,6 +1,8 @@
 using System.Globalization;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -141,7 +143,7 @@ internal sealed class FaultPalette(
     private async Task Stop(CommandContext c, CancellationToken stopped)
     {
         var down = await player.Stop(stopped).ConfigureAwait(false);
-        c.Line("The plan is stopped: its cuts and rules are removed, and the nodes it paused are resumed.");
+        c.Line("The plan is stopped: its partitions and rules are removed, and the nodes it paused are resumed.");
         if (down.Count > 0)
         {
             c.Line($"{string.Join(", ", down)} stay down: node start {string.Join(",", down)} starts them", Tone.Warn);

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Programs;
 
 namespace ActorLab.Lab;

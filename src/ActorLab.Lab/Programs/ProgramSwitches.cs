@@ -3,6 +3,7 @@ using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Programs;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -22,7 +23,7 @@ internal static class ProgramSwitches
     public static readonly Option<bool> Lenient = Switches.Flag("--lenient", "Check only what Maelstrom checks");
 
     private static readonly Option<string> Workload = Text(
-        "--workload", $"What the program's clients ask: {string.Join(", ", ProgramWorkloads.Names)}", "NAME", ProgramWorkloads.Usual, "-w");
+        "--workload", $"What the clients request: {string.Join(", ", ProgramWorkloads.Names)}", "NAME", ProgramWorkloads.Usual, "-w");
 
     private static readonly Option<string> Concurrency =
         Text("--concurrency", "How many clients: a number, or a multiple of the nodes such as 2n", "N", "1n");
@@ -30,15 +31,16 @@ internal static class ProgramSwitches
     private static readonly Option<string> Mean = Text("--latency", "The mean time that a message between nodes takes, in ms", "MS", "0");
     private static readonly Option<string> Shape = Text("--latency-dist", "constant, uniform or exponential", "NAME", "constant");
     private static readonly Option<string> Topology = Text(
-        "--topology", "Of broadcast: grid, line, total, tree2, tree3 or tree4", "NAME", "grid");
+        "--topology", "For the workload broadcast: grid, line, total, tree2, tree3 or tree4", "NAME", "grid");
     private static readonly Option<string> Availability = Text(
         "--availability", "The share of operations that must succeed, or total", "SHARE");
     private static readonly Option<string> Models =
-        Text("--consistency-models", "What transactions must be, separated by commas", "NAMES", "strict-serializable");
+        Text("--consistency-models", "What transactions must satisfy, separated by commas", "NAMES", "strict-serializable");
 
     private static readonly Option<string> KeyCount = Text("--key-count", "How many keys are in use at a time", "N");
     private static readonly Option<string> MaxTxnLength = Text("--max-txn-length", "The most steps of a transaction", "N", "4");
-    private static readonly Option<string> MaxWrites = Text("--max-writes-per-key", "After so many writes a key is retired", "N", "16");
+    private static readonly Option<string> MaxWrites =
+        Text("--max-writes-per-key", "How many writes a key gets before it is retired", "N", "16");
 
     private static readonly Option<string>[] Valued =
         [Workload, Concurrency, Mean, Shape, Topology, Availability, Models, KeyCount, MaxTxnLength, MaxWrites];

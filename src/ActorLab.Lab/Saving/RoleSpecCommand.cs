@@ -1,7 +1,9 @@
 using System.Reflection;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Exhibits;
 using ActorLab.Workbench;
 using Akka.Configuration;
 

@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 

@@ -1,13 +1,15 @@
 using System.Runtime.CompilerServices;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Exhibits;
 using ActorLab.Models;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
 /// <summary>The algorithms of this process. Projects below this one get what they need of them as arguments.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class AlgorithmIndex
 {
     /// <summary>The prefix of a family that nodes run as the checker explores it, such as <c>check:ping-pong</c>.</summary>
@@ -32,7 +34,7 @@ public static class AlgorithmIndex
     public static ScenarioCatalogue Catalogue => field ??= new(FormsOneByOne(), () => Known.CheckerBuild)
     {
         Others = name => FormOfFamily(name) ?? LiveMutants.Find(name) ?? CopyOf(name),
-        ClientApi = Etcd.EtcdApi.Api,
+        ClientApi = Exhibits.Etcd.EtcdApi.Api,
     };
 
     public static IEnumerable<string> FormNames => Forms.Select(form => form.Name);
@@ -40,7 +42,7 @@ public static class AlgorithmIndex
     /// <summary>The families and the textbook models, sorted.</summary>
     public static IEnumerable<string> CheckNames => Known.CheckNames;
 
-    /// <summary>The classics, unless the program gave others. <see cref="ProgramDefaults"/> reads this and the catalogue by name.</summary>
+    /// <summary>The classics, unless the program gave others.</summary>
     internal static AlgorithmSet Known { get; } = new(() => [.. InOrder]);
 
     internal static Course Course => field ??= new(Known);

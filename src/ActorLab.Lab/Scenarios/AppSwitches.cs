@@ -2,6 +2,7 @@ using System.CommandLine;
 using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -20,13 +21,15 @@ internal static class AppSwitches
     public static readonly Option<string[]> Arg =
         new("--arg") { Description = "An argument for the application; repeatable", HelpName = "TEXT" };
     public static readonly Option<IReadOnlyDictionary<string, string>> Env = Switches.Pairs("--env", "The application's environment");
-    public static readonly Option<string> SeedNodes = SeedNodesSwitch();
+
+    public static readonly Option<string> SeedNodes =
+        Switches.Choice("--seed-nodes", "Who sets the order of Akka's seed nodes", Labs, Labs, AppRequest.AsConfigured);
 
     private static readonly Option<string> Journal =
-        Switches.Choice("--journal", "Whose database the application's journal writes to", Labs, Labs, AppRequest.AsConfigured);
+        Switches.Choice("--journal", "Which database the application's journal writes to", Labs, Labs, AppRequest.AsConfigured);
 
     private static readonly Option<bool> RefuseConnections =
-        Switches.Flag("--refuse-connections", "Has no effect, because connections that leave the lab are refused unless they are allowed");
+        Switches.Flag("--refuse-connections", "Refuse connections that leave the lab, unless --allow names them. This is always on");
 
     public static Option<string[]> Allow { get; } = new(Allowance.Switch)
     {
@@ -114,12 +117,4 @@ internal static class AppSwitches
     public static AppRequest WithPostgres(this AppRequest app, ParseResult parsed, bool isOwn) => parsed.IsGiven(Sql) && !isOwn
         ? throw new BadInput($"{Sql.Name} {FaultTable.NeedsOwnPostgres}")
         : app with { UsesPostgres = isOwn, SqlFile = parsed.Given(Sql) };
-
-    private static Option<string> SeedNodesSwitch()
-    {
-        var option = Switches.Choice(
-            "--seed-nodes", "Whose order of Akka's seed nodes the application gets", Labs, Labs, AppRequest.AsConfigured);
-        option.Aliases.Add("--seeds"); // its released name
-        return option;
-    }
 }

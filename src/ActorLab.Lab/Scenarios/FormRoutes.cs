@@ -1,5 +1,7 @@
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Exhibits;
+using ActorLab.Workbench;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

@@ -4,7 +4,6 @@ using ActorLab.Core;
 namespace ActorLab.Lab;
 
 /// <summary>A scenario as the console and HTTP of the lab offer it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LabScenario : ScenarioEntry
 {
     public LabScenario(ClusterForm form)

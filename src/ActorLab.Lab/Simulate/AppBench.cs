@@ -1,7 +1,10 @@
 using System.CommandLine;
 using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -9,11 +12,11 @@ namespace ActorLab.Lab;
 /// <summary><c>lab bench seeded</c>: the same seeds in one process, and backwards in another.</summary>
 internal static class AppBench
 {
-    private static readonly Option<int> Runs = Switches.Number("--runs", "How many seeds", 200, 4, RunSwitches.MaxRuns);
+    private static readonly Option<int> Runs = Switches.Number("--runs", "How many runs", 200, 4, RunSwitches.MaxRuns);
 
     public static Command AddTo(Command bench)
     {
-        var command = new Command("seeded", "Speed, memory and repeatability of lab simulate --app. Exit code 1 if a seed differs.");
+        var command = new Command("seeded", "Speed, memory and repeatability of lab simulate --app. Exit code 1 if a run does not repeat.");
         command.Options.Add(Runs);
         command.AddAll(SubjectSwitches.OfEither);
         command.SetAction(Run);
@@ -67,7 +70,7 @@ internal static class AppBench
                 ("faults a run", $"{records.Average(record => record.Faults.Count):0.0}"),
                 ("first verdict, without the build", $"{pass.First.TotalSeconds:0.0} s"),
                 ("live heap after half, after all", $"{pass.Heap[0] >> 20} MB, {pass.Heap[1] >> 20} MB"),
-                ("runs that held", $"{records.Count(record => record.Verdict == RunVerdict.Holds):N0} of {records.Count:N0}"),
+                ("runs that held", $"{records.Count(record => record.Verdict == VerdictKind.Holds):N0} of {records.Count:N0}"),
                 ("equal trace hashes in both processes", $"{equal:N0} of {records.Count:N0}"),
             }.Select(row => new Cell[] { row.Name, row.Value }));
     }

@@ -1,8 +1,11 @@
 using System.CommandLine;
 using System.Diagnostics;
 using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -10,17 +13,13 @@ namespace ActorLab.Lab;
 /// <summary><c>lab bench bugs</c>: how long the plain search takes to find each of a list of real bugs.</summary>
 internal static class BugBench
 {
-    /// <summary>Scripts may name this path. Unless there is such a file, it means the list of the clone.</summary>
-    private const string ReleasedList = "tests/Bugs/yardstick.json";
-    private const string ListOfClone = "tests/fixtures/Bugs/yardstick.json";
-
     private static readonly Argument<string[]> Names = new("name") { Description = "Which bugs; by default all" };
-    private static readonly Option<string> List = Switches.Text("--list", "The list of bugs", "FILE", ReleasedList);
+    private static readonly Option<string> List = Switches.Text("--list", "The list of bugs", "FILE", "tests/fixtures/Bugs/yardstick.json");
     private static readonly Option<string> For = Switches.Text("--for", "How long to search for each", "TIME", "10m");
     private static readonly Option<int> Threads = RunSwitches.Threads("How many workers");
 
     private static readonly Option<int> FixedRuns = Switches.Number(
-        "--fixed-runs", "How many seeds the version with the fix gets, or twice those that found the bug; 0 for none", 35, 0, 100_000);
+        "--fixed-runs", "How many runs the version with the fix gets, or twice those that found the bug; 0 for none", 35, 0, 100_000);
 
     public static Command Build()
     {
@@ -34,8 +33,7 @@ internal static class BugBench
 
     private static async Task<int> Run(ParseResult parsed)
     {
-        var list = parsed.GetRequiredValue(List);
-        var bugs = KnownBug.Read(list == ReleasedList && !File.Exists(list) ? ListOfClone : list, parsed.GetValue(Names) ?? []);
+        var bugs = KnownBug.Read(parsed.GetRequiredValue(List), parsed.GetValue(Names) ?? []);
         var limit = parsed.Time(For);
         var renderer = Renderers.For(PbmIo.OfProcess(), json: false);
         var view = new SearchView(renderer, isTerminal: false) { ShowsSum = false };
@@ -58,7 +56,7 @@ internal static class BugBench
                 var again = isFound && bug.FixedIn is { } version && parsed.GetRequiredValue(FixedRuns) is > 0 and var seeds
                     ? (await Search(bug, version, Math.Max(seeds, 2 * (int)first!.Seed)).ConfigureAwait(false)).Runs
                     : [];
-                var isGone = !again.Any(bug.Explains) && (again.Count == 0 || again.Any(run => run.Verdict == RunVerdict.Holds));
+                var isGone = !again.Any(bug.Explains) && (again.Count == 0 || again.Any(run => run.Verdict == VerdictKind.Holds));
                 if (!isFound || !isGone)
                 {
                     failed.Add(bug.Name);
@@ -93,15 +91,15 @@ internal static class BugBench
     /// <summary>The plain command would stop at another failure that comes first, so those are counted.</summary>
     private static Cell FindOf(TestRecord? found, IReadOnlyList<TestRecord> runs)
     {
-        var others = runs.TakeWhile(run => !ReferenceEquals(run, found)).Count(run => run.Verdict != RunVerdict.Holds);
+        var others = runs.TakeWhile(run => !ReferenceEquals(run, found)).Count(run => run.Verdict != VerdictKind.Holds);
         var after = others == 0 ? "" : $", after {Counted.Of(others, "other failure")}";
         return found is null
-            ? Cell.Bad($"not in {Counted.Of(runs.Count, "seed")}{after}")
+            ? Cell.Bad($"not in {Counted.Of(runs.Count, "run")}{after}")
             : Cell.Good($"seed {found.Seed}, {found.Simulation?.Strategy}{after}");
     }
 
     private static Cell ControlOf(KnownBug bug, IReadOnlyList<TestRecord> runs) =>
         bug.FixedIn is null ? Cell.Dim("no fix yet")
         : runs.Count == 0 ? Cell.Dim("not tried")
-        : $"{bug.FixedIn}: in {runs.Count(bug.Explains)} of {runs.Count} seeds; {runs.Count(run => run.Verdict == RunVerdict.Holds)} hold";
+        : $"{bug.FixedIn}: in {runs.Count(bug.Explains)} of {runs.Count} runs; {runs.Count(run => run.Verdict == VerdictKind.Holds)} hold";
 }

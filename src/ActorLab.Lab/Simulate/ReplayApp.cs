@@ -1,7 +1,9 @@
 using System.CommandLine;
 using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 

@@ -1,8 +1,10 @@
 using System.CommandLine;
 using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -13,7 +15,7 @@ internal static class SearchSwitches
 
     private const string Mixed = "mixed";
 
-    private static readonly Option<string> Seed = RunSwitches.Seed("The first seed");
+    private static readonly Option<string> Seed = RunSwitches.Seed("The seed of the first run");
     private static readonly Option<int> Threads = RunSwitches.Threads("How many runs go on at once, each in a process of its own");
     private static readonly Option<string> ShrinkTime = RunSwitches.ShrinkTime("shrinking a failure", "60s");
     private static readonly Option<string> Out = Switches.Text("--out", "The folder in which reports are kept", "DIR", TestFolder.Usual);
@@ -26,11 +28,11 @@ internal static class SearchSwitches
     private static readonly Option<string> Stall = Switches.Text(
         "--stall", "How long work may wait for a processor", "TIME", Durations.Format(Scheduling.UsualStall));
 
-    private static readonly Option<int> Runs = RunSwitches.Runs("How many seeds; with --for, no limit unless this is given", 1);
-    private static readonly Option<string> For = Switches.Text("--for", "Try seeds for this long", "TIME", "no limit");
+    private static readonly Option<int> Runs = RunSwitches.Runs("How many runs; with --for, no limit unless this is given", 1);
+    private static readonly Option<string> For = Switches.Text("--for", "Start new runs for this long", "TIME", "no limit");
 
     public static Option<bool> KeepGoing { get; } =
-        Switches.Flag("--keep-going", "Run all seeds, even after one has failed or is undecided");
+        Switches.Flag("--keep-going", "Do all runs, even after one has failed or is undecided");
 
     public static IEnumerable<Option> OfAll => [Seed, StrategyName, Stall, Threads, ShrinkTime, Out, JUnit, Json];
 

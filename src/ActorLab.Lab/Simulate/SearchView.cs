@@ -1,6 +1,9 @@
 using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -37,17 +40,17 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
         var simulated = records.Select(record => record.Simulation).OfType<SimulationRecord>().ToList();
         var verdicts = records.ToLookup(one => one.Verdict);
         _output.Line(
-            $"{records[0].Name}, {(records.Count < runs ? $"{records.Count:N0} of " : "")}{Counted.Of(runs, "seed")}: ",
-            records.All(record => record.Verdict == RunVerdict.Holds) && records.Count == runs ? Cell.Good("all hold")
+            $"{records[0].Name}, {(records.Count < runs ? $"{records.Count:N0} of " : "")}{Counted.Of(runs, "run")}: ",
+            records.All(record => record.Verdict == VerdictKind.Holds) && records.Count == runs ? Cell.Good("all hold")
                 : string.Join(", ", verdicts.OrderBy(same => same.Key).Select(same => $"{same.Count():N0} " + same.Key switch
                 {
-                    RunVerdict.Holds => "held",
-                    RunVerdict.Broken => "failed",
+                    VerdictKind.Holds => "held",
+                    VerdictKind.Violated => "failed",
                     _ => "undecided",
                 })));
         if (records.Any(record => record.Application is not null))
         {
-            _tests.Row("judged", $"{Counted.Of(records.Sum(one => one.Operations.Succeeded), "successful operation")}, "
+            _tests.Row("checked", $"{Counted.Of(records.Sum(one => one.Operations.Succeeded), "successful operation")}, "
                 + $"{Counted.Of(records.Sum(one => one.Faults.Count), "fault")}, "
                 + $"{Counted.Of(records.Sum(one => one.Application?.Decisions.Count ?? 0), "decision")} of the resolver");
             _tests.Row("no answer", $"{Counted.Of(records.Sum(one => one.Operations.Unanswered), "operation")}, "
@@ -58,22 +61,22 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
             "simulated", $"{Counted.Of(simulated.Sum(one => one.Steps), "step")} and {simulated.Sum(one => one.VirtualSeconds):N0} s "
             + $"of virtual time, in {took.TotalSeconds:0.0} s");
         _tests.Row(
-            "repeatable", repeated == 0 ? "no seed that held ran twice" : $"{Counted.Of(repeated, "seed")} ran twice, step for step");
+            "repeatable", repeated == 0 ? "no run that held was repeated" : $"{Counted.Of(repeated, "run")} repeated, step for step");
         RowIf("reached", coverage.Count == 0 ? null : coverage.Sum());
         RowIf("growth", coverage.Count == 0 ? null : coverage.Growth());
         ShowDeployments(records);
         ShowGaps([.. records.Where(one => one.Application?.AkkaGaps.Count > 0)]);
-        var others = records.Where(one => one.Verdict != RunVerdict.Holds).ToList();
+        var others = records.Where(one => one.Verdict != VerdictKind.Holds).ToList();
         foreach (var same in others.GroupBy(one => one.Failure ?? "undecided").Where(_ => others.Count > 1))
         {
             var more = same.Count() > MaxListed ? $" and {same.Count() - MaxListed:N0} more" : "";
             _tests.Row("seeds", $"{same.Key}: {string.Join(", ", same.Take(MaxListed).Select(one => one.Seed))}{more}");
         }
 
-        RowIf("strategies", verdicts[RunVerdict.Broken].Count() < 2 ? null : "failures: " + string.Join(
+        RowIf("strategies", verdicts[VerdictKind.Violated].Count() < 2 ? null : "failures: " + string.Join(
             ", ",
             records.Where(one => one.Simulation is not null).GroupBy(one => one.Simulation!.Strategy)
-                .Select(same => $"{same.Key} {same.Count(one => one.Verdict == RunVerdict.Broken):N0} of {same.Count():N0}")));
+                .Select(same => $"{same.Key} {same.Count(one => one.Verdict == VerdictKind.Violated):N0} of {same.Count():N0}")));
         if (others.Count == 0)
         {
             foreach (var warning in records.SelectMany(one => one.Application?.Warnings ?? []).Distinct().Take(5))
@@ -142,7 +145,7 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
     }
 
     private void ShowGaps(List<TestRecord> met) => RowIf("Akka's gaps", met is not [var first, ..] ? null
-        : $"{Counted.Of(met.Count, "seed")} met a known one, which counts only with {AppRequest.FailOnAkkaGaps}. "
+        : $"{Counted.Of(met.Count, "run")} met a known one, which counts only with {AppRequest.FailOnAkkaGaps}. "
             + $"Seed {first.Seed}: {first.Application!.AkkaGaps[0]}");
 
     private void RowIf(string name, string? text)

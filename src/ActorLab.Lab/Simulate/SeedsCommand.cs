@@ -1,6 +1,9 @@
 using System.CommandLine;
 using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -47,7 +50,7 @@ internal static class SeedsCommand
     private static int Report(SearchRequest request, IReadOnlyList<TestRecord> made, string? trouble, RunReports reports, PbmIo io)
     {
         List<TestRecord> records = [.. made];
-        if (trouble is not null && records.TrueForAll(record => record.Verdict == RunVerdict.Holds))
+        if (trouble is not null && records.TrueForAll(record => record.Verdict == VerdictKind.Holds))
         {
             var name = request.App.TestName ?? Path.GetFileName(request.App.Apps[0]);
             var seed = request.Seed + records.Count;

@@ -1,5 +1,7 @@
 using System.CommandLine;
 using ActorLab.Applications;
+using ActorLab.Checking;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -15,10 +17,10 @@ internal static class SimulateApp
 
     private static readonly Option<string> Plan = Switches.Text("--plan", "A fault plan as JSON, which every run gets", "FILE", "none");
     private static readonly Option<string> Time = Switches.Text("--time", "How long the faults go on", "TIME", FromSettings);
-    private static readonly Option<int?> Rate = RunSwitches.Rate("Operations a second; each seed draws its own rate if not given");
+    private static readonly Option<int?> Rate = RunSwitches.Rate("Operations a second; each run draws its own rate if not given");
 
     private static readonly Option<string> Recovery =
-        Switches.Text("--recovery", "How soon the nodes must serve after the healing", "TIME", FromSettings);
+        Switches.Text("--recovery", "How soon the nodes must serve after the faults end", "TIME", FromSettings);
 
     private static readonly Option<bool> Watch =
         Switches.Flag("--watch", "Search again whenever a source file is saved, the last failure first, until Ctrl-C");
@@ -32,10 +34,7 @@ internal static class SimulateApp
             + $"far the clocks may be off (1s by default).\n{FaultHelp.For(FaultHosts.SimulatedApplication)}\n\n"
             + SearchSwitches.ExitCodes);
         command.AddAll(
-        [
-            AppSwitches.App, .. SubjectSwitches.OfCluster, Faults, Plan, Time, Rate, Recovery, Watch, .. SearchSwitches.OfSeeds,
-            .. SubjectSwitches.WithoutEffect(isHidden: true),
-        ]);
+            [AppSwitches.App, .. SubjectSwitches.OfCluster, Faults, Plan, Time, Rate, Recovery, Watch, .. SearchSwitches.OfSeeds]);
         command.SetAction(parsed => Run(parsed, RequestOf(parsed)));
         return command;
     }
@@ -75,7 +74,7 @@ internal static class SimulateApp
         {
             Nodes = nodes,
             PlanFile = plan,
-            GoesOn = run => keepsGoing || run.Verdict == RunVerdict.Holds,
+            GoesOn = run => keepsGoing || run.Verdict == VerdictKind.Holds,
         };
         return SearchSwitches.WithLimits(request, parsed);
     }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorLab.Applications;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -18,11 +19,11 @@ internal static class SimulateMethod
         var command = new Command(
             "simulate",
             "Run one method with local actors under many schedules, in virtual time. It needs no test framework. Seed 1 is first come, "
-            + $"first served, and a failure is shrunk to its departures from that order.\n\n{SearchSwitches.ExitCodes}");
+            + $"first served, and a failure is shrunk to the fewest changes of that order.\n\n{SearchSwitches.ExitCodes}");
         command.AddAll(
         [
             App, SubjectSwitches.Test, AppSwitches.Env, SubjectSwitches.LoadAfresh, SubjectSwitches.Preempt, .. SearchSwitches.OfSeeds,
-            AppSwitches.Allow, SubjectSwitches.StoreOfMethod(), .. SubjectSwitches.WithoutEffect(isHidden: true),
+            AppSwitches.Allow,
         ]);
         command.SetAction(parsed => Run(parsed, RequestOf(parsed)));
         return command;

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Parsing;
 using ActorLab.Console;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -15,14 +16,14 @@ internal sealed class SimulateModes
     public const string Name = "simulate";
 
     private const string Usage = """
-        Run a deterministic simulation under faults. There are four modes. Add --help to one for what its switches mean.
+        Run a deterministic simulation under faults. There are four modes. Add --help to one for what its options mean.
 
         scenario  lab simulate raft                    an algorithm; --list names them all
         app       lab simulate --app PATH              your own Akka.NET cluster
         test      lab simulate --app PATH --test NAME  one method with local actors
         tests     lab simulate --tests PATH            each test of a project
 
-        The list below says which modes have each switch.
+        The list below says which modes have each option.
         """;
 
     private static readonly ArgumentArity OneOrMore = ArgumentArity.OneOrMore;
@@ -92,10 +93,8 @@ internal sealed class SimulateModes
         option.HelpName = own.HelpName;
         option.AllowMultipleArgumentsPerToken = own.AllowMultipleArgumentsPerToken;
 
-        var shown = same.FindAll(one => !one.Option.Hidden);
-        var byDefault = shown.GroupBy(one => DefaultOf(one.Option), one => one.Mode.Label)
-            .Select(group => (Modes: string.Join(", ", group), Default: group.Key))
-            .DefaultIfEmpty((Modes: "no effect", Default: DefaultOf(own)));
+        var byDefault = same.GroupBy(one => DefaultOf(one.Option), one => one.Mode.Label)
+            .Select(group => (Modes: string.Join(", ", group), Default: group.Key));
         option.Description = string.Join("; ", byDefault.Select((one, place) =>
             one.Default is null ? one.Modes
             : place == 0 ? $"{one.Modes} [default: {one.Default}]"

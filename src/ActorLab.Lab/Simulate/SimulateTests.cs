@@ -3,8 +3,11 @@ using System.Diagnostics;
 using System.Text.Json;
 using ActorLab.Agent;
 using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -78,7 +81,7 @@ internal static class SimulateTests
         List<JUnitCase> cases = [.. tests.Select(CaseOf)];
         if (trouble is not null)
         {
-            cases.Add(new(name, "all other tests", 0, RunVerdict.Undecided, null, trouble, []));
+            cases.Add(new(name, "all other tests", 0, VerdictKind.Undecided, null, trouble, []));
         }
 
         reports.Write(

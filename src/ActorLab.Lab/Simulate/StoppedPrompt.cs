@@ -2,6 +2,7 @@ using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Inspection;
 
 namespace ActorLab.Lab;
 
@@ -14,7 +15,7 @@ internal sealed class StoppedPrompt
     private static readonly TimeSpan After = TimeSpan.FromMicroseconds(1);
 
     /// <summary>These need no <c>run</c> before them.</summary>
-    private static readonly string[] Moves = ["step", "back", "go", "story", "debug"];
+    private static readonly string[] Moves = ["step", "back", "go", "trace", "debug"];
 
     private readonly StoppedRun _run;
     private readonly IReadOnlyList<StoryRow> _story;
@@ -112,7 +113,7 @@ internal sealed class StoppedPrompt
                     c.Line(await _run.Describe(stopped).ConfigureAwait(false));
                 },
             },
-            new Console.Command("story", "Shows the trace. What has not happened yet is dim.") { Example = "story", Handler = Story },
+            new Console.Command("trace", "Shows the trace. What has not happened yet is dim.") { Example = "trace", Handler = Story },
             new Console.Command("debug", "Waits for a debugger, and stops it in your next handler.")
             {
                 Example = "debug",
@@ -126,7 +127,7 @@ internal sealed class StoppedPrompt
     {
         if (times.Distinct().Take((int)c.Integer("steps")).ToList() is not [.., var time])
         {
-            throw new CommandFailed("The story ends here.");
+            throw new CommandFailed("The trace ends here.");
         }
 
         var before = _run.At;

@@ -2,6 +2,7 @@ using System.CommandLine;
 using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -12,12 +13,12 @@ internal static class SubjectSwitches
 
     public static Option<string> Test { get; } = new("--test")
     {
-        Description = "The method to run under many schedules, in the place of a cluster",
+        Description = "The method to run under many schedules, instead of a cluster",
         HelpName = "CLASS.METHOD",
     };
 
     public static Option<bool> LoadAfresh { get; } = Switches.Flag(
-        AppRequest.LoadAfresh, "Load the program anew for every start of a process, instead of rewriting its static fields; slower");
+        AppRequest.LoadAfresh, "Reload the program for every start of a process, instead of rewriting its static fields; slower");
 
     public static Option<string> Preempt { get; } = Switches.Text(
         AppRequest.Preempt, "Let threads switch at the locks of these packages too, as they do at your own", "ASSEMBLY,...", "none");
@@ -28,7 +29,7 @@ internal static class SubjectSwitches
         "--store", "The application's database: SQLite for its journal, or a private PostgreSQL for all", "sqlite", "sqlite", Postgres);
 
     private static Option<bool> Redis { get; } =
-        Switches.Flag(AppRequest.Redis, "Give each run a private Redis, in the place of any that the application names");
+        Switches.Flag(AppRequest.Redis, "Give each run a private Redis, instead of any that the application names");
 
     private static Option<string> UpgradeFrom { get; } = Switches.Text(
         "--upgrade-from", "Start with this older build of the application, roll the new one out under load, and roll back", "PATH", "none");
@@ -41,38 +42,7 @@ internal static class SubjectSwitches
     ];
 
     /// <summary>For a command that takes a cluster or a method.</summary>
-    public static IEnumerable<Option> OfEither => [AppSwitches.App, .. OfCluster, Test, .. WithoutEffect(isHidden: false)];
-
-    /// <summary>Switches for processes that a simulation accepts, because it was released with them.</summary>
-    public static IEnumerable<Option> WithoutEffect(bool isHidden)
-    {
-        var journal = Switches.Text("--journal", "Has no effect, because a simulation always uses the lab's journal", "NAME", "lab");
-        journal.Validators.Add(given =>
-        {
-            if (given.Tokens is [.., { Value: not "lab" }])
-            {
-                given.AddError("A simulation reaches no real database: leave --journal out.");
-            }
-        });
-        var refuse = Switches.Flag("--refuse-connections", "Has no effect, because a simulation never connects to anything outside");
-        journal.Hidden = refuse.Hidden = isHidden;
-        return [journal, refuse];
-    }
-
-    /// <summary>A method has no database, but was released with <c>--store sqlite</c>.</summary>
-    public static Option StoreOfMethod()
-    {
-        var store = Switches.Text(Store.Name, "", "NAME", "sqlite");
-        store.Hidden = true;
-        store.Validators.Add(given =>
-        {
-            if (given.Tokens is [.., { Value: not "sqlite" }])
-            {
-                given.AddError(DoesNotApply(Store, Test.Name));
-            }
-        });
-        return store;
-    }
+    public static IEnumerable<Option> OfEither => [AppSwitches.App, .. OfCluster, Test];
 
     public static string DoesNotApply(Option option, string mode) => $"{option.Name} does not apply to {mode}: leave it out.";
 

@@ -1,5 +1,8 @@
+using ActorLab.Checking;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -55,6 +58,6 @@ internal sealed class LiveScenarios(ScenarioPalette palette, LiveLab live) : ILi
         verdict.Verdict,
         verdict.Sentence)
     {
-        At = verdict.Verdict == RunVerdict.Broken ? verdict.At : null,
+        At = verdict.Verdict == VerdictKind.Violated ? verdict.At : null,
     };
 }

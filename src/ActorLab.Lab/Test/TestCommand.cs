@@ -2,8 +2,10 @@ using System.CommandLine;
 using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Programs;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
 namespace ActorLab.Lab;
@@ -28,7 +30,7 @@ internal static class TestCommand
     private static readonly Option<int?> Rate = RunSwitches.Rate("Operations a second, of all clients together");
     private static readonly Option<int?> Clients = Switches.NumberIfGiven("--clients", "How many clients, each with one operation under way", 1, 1_000);
     private static readonly Option<string> Recovery = Switches.Text("--recovery", "How soon every node must serve once all is healed and restarted; for an application, by default from its resolver's settings", "TIME", "30s");
-    private static readonly Option<string> ShrinkTime = RunSwitches.ShrinkTime("making a failing run short", "2m");
+    private static readonly Option<string> ShrinkTime = RunSwitches.ShrinkTime("shrinking a failure", "2m");
     private static readonly Option<string> Out = Switches.Text("--out", "Where runs are kept", "DIR", TestFolder.Usual);
     private static readonly Option<string> JUnit = Switches.Text("--junit", "Also write the verdicts as JUnit XML", "FILE", "none");
     private static readonly Option<bool> Json = Switches.Flag("--json", "End with one line of JSON for each run");

@@ -1,4 +1,5 @@
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

@@ -1,5 +1,8 @@
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Exhibits;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 

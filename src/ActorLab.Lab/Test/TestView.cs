@@ -1,7 +1,10 @@
 using System.Diagnostics;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using static ActorLab.Lab.TestWords;
+using ActorLab.Workbench;
+using static ActorLab.Controller.TestWords;
 
 namespace ActorLab.Lab;
 
@@ -42,7 +45,7 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
 
     public void ShowBriefly(TestRecord record) => _output.Line(
         $"seed {record.Seed}: ", WordOf(record.Verdict),
-        record.Verdict == RunVerdict.Holds
+        record.Verdict == VerdictKind.Holds
             ? (record.Operations.Succeeded > 0 ? $" over {Counted.Of(record.Operations.Succeeded, "operation")} and " : " over ")
                 + Counted.Of(record.Faults.Count, "fault")
                 + (record.Operations.Unanswered > 0 ? $"; {record.Operations.Unanswered:N0} more had no answer" : "")
@@ -68,8 +71,8 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
                 : string.Join(", ", record.Recovery.Select(node => node.Value is { } seconds ? $"{node.Key} {seconds:0.0} s" : $"{node.Key} not in time")));
         }
 
-        Row("judges", string.Join(", ", record.Judges.CountBy(judge => judge.Verdict).OrderByDescending(same => same.Key)
-            .Select(same => $"{same.Value} {(same.Key == RunVerdict.Holds ? "held" : WordOf(same.Key).Text)}")));
+        Row("checks", string.Join(", ", record.Judges.CountBy(judge => judge.Verdict).OrderByDescending(same => same.Key)
+            .Select(same => $"{same.Value} {(same.Key == VerdictKind.Holds ? "held" : WordOf(same.Key).Text)}")));
         if (record.Application is { } application)
         {
             // Only a program without Akka.NET has no overrides.
@@ -111,7 +114,7 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
             Row("last error", Secrets.Hide(error));
         }
 
-        if (record is { Verdict: RunVerdict.Undecided, Folder: { } folder } && Directory.Exists(KeptLogs.FolderIn(folder)))
+        if (record is { Verdict: VerdictKind.Undecided, Folder: { } folder } && Directory.Exists(KeptLogs.FolderIn(folder)))
         {
             Row("logs", Shown(KeptLogs.FolderIn(folder)));
         }
@@ -165,7 +168,7 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
 internal static class TestTrend
 {
     /// <param name="runs">Oldest first. An undecided one neither shows a failure nor that it is gone.</param>
-    public static Cell Of(IReadOnlyList<TestRecord> runs) => runs.Where(run => run.Verdict != RunVerdict.Undecided).Select(run => run.Failure).ToList() switch
+    public static Cell Of(IReadOnlyList<TestRecord> runs) => runs.Where(run => run.Verdict != VerdictKind.Undecided).Select(run => run.Failure).ToList() switch
     {
         [.. var earlier, { } failure] => earlier.Contains(failure) ? Cell.Bad($"still there: {failure}") : Cell.Bad($"new: {failure}"),
         var failures when failures.LastOrDefault(failure => failure is not null) is { } last => Cell.Good($"gone: {last}"),

@@ -1,7 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorLab.Playground;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>What happens to a protocol in a trial. Addresses of the comparison contain these names.</summary>
 internal enum TrialFault

@@ -1,4 +1,7 @@
-namespace ActorLab.Playground;
+using ActorLab.Exhibits;
+using ActorLab.Playground;
+
+namespace ActorLab.Site;
 
 /// <summary>How a run ends for the nodes that are up and honest, from the best to the worst.</summary>
 internal enum TrialOutcome

@@ -1,13 +1,14 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
+using ActorLab.Controller;
+using ActorLab.Playground;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
-/// <summary>The Akka.NET programs that a reader can edit, and the originals that released links and kept code build on.</summary>
+/// <summary>The Akka.NET programs that a reader can edit.</summary>
 internal sealed class ActorSources(Inputs inputs, StaticSite site)
 {
     private const string Examples = "docs/examples/Actors";
-    private const string Released = "src/ActorLab.Site/Making/Released";
     private const string Bank = "src/Applications/ActorLab.Bank";
 
     /// <summary>A file that a build would pick up has this after its name.</summary>
@@ -16,20 +17,21 @@ internal sealed class ActorSources(Inputs inputs, StaticSite site)
     /// <summary>A reader's messages use Akka's default serializer, so that a new type or field needs no further code.</summary>
     private static readonly string[] NotEditable = ["BankSerializer.cs", "BankSettings.cs"];
 
-    /// <summary>Adds today's examples to the site, and returns their names for its index.</summary>
-    public JsonArray AddPrograms()
+    /// <summary>Adds the examples to the site, and returns their names for its index.</summary>
+    public JsonArray Add()
     {
         site.Add("akka-bank.json", () => ToJson(BankSources()));
-        return Add(Examples, "akka-programs.json", "program", name => name == "bank"
-            ? BankSources().Where(file => file.Path != "Branch.cs").Select(file => ($"App/{file.Path}", file.Text))
-            : []);
-    }
+        var applications = JsonNode.Parse(Read(inputs.InRepository($"{Examples}/applications.json")))!.AsArray();
+        site.Add("akka-programs.json", () => applications.ToJsonString());
+        foreach (var application in applications)
+        {
+            // A puzzle's folder has only the files in which it differs from the application that it is based on.
+            var name = application!.Text("name");
+            var files = new[] { name, application!.TextOrNull("basedOn") }.OfType<string>().SelectMany(FilesOf);
+            site.Add($"sources/{name}.program.json", () => ToJson(InReadingOrder(files.DistinctBy(file => file.Path))));
+        }
 
-    /// <summary>The same for code of the kind <c>actors</c>, with the project in which that is downloaded.</summary>
-    public JsonArray AddReleased()
-    {
-        site.Add("akka-project.json", () => ToJson(FilesIn($"{Released}/Download")));
-        return Add(Released, "akka-applications.json", "actors", _ => []);
+        return applications.ToJson(application => new JsonObject { ["name"] = application!.Text("name") });
     }
 
     private static string Read(string file) => File.ReadAllText(file).ReplaceLineEndings("\n");
@@ -42,20 +44,11 @@ internal sealed class ActorSources(Inputs inputs, StaticSite site)
         .OrderBy(file => file.Path switch { "App/Program.cs" => 1, "App/App.csproj" => 2, "AppTest.cs" => 3, _ => 0 })
         .ThenBy(file => file.Path, StringComparer.Ordinal);
 
-    /// <summary>A puzzle's folder has only the files in which it differs from the application that it is based on.</summary>
-    private JsonArray Add(string shelf, string list, string kind, Func<string, IEnumerable<(string Path, string Text)>> moreFilesOf)
+    private IEnumerable<(string Path, string Text)> FilesOf(string example)
     {
-        var applications = JsonNode.Parse(Read(inputs.InRepository($"{shelf}/applications.json")))!.AsArray();
-        site.Add(list, () => applications.ToJsonString());
-        foreach (var application in applications)
-        {
-            var name = application!.Text("name");
-            var folders = new[] { name, application!.TextOrNull("basedOn") }.OfType<string>();
-            var files = folders.SelectMany(folder => FilesIn($"{shelf}/{folder}").Concat(moreFilesOf(folder)));
-            site.Add($"sources/{name}.{kind}.json", () => ToJson(InReadingOrder(files.DistinctBy(file => file.Path))));
-        }
-
-        return applications.ToJson(application => new JsonObject { ["name"] = application!.Text("name") });
+        var files = FilesIn($"{Examples}/{example}");
+        var ofBank = BankSources().Where(file => file.Path != "Branch.cs").Select(file => ($"App/{file.Path}", file.Text));
+        return example == "bank" ? files.Concat(ofBank) : files;
     }
 
     private IEnumerable<(string Path, string Text)> BankSources() => Directory.GetFiles(inputs.InRepository(Bank), "*.cs").Order()

@@ -1,6 +1,6 @@
 using ActorLab.Seeded;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>The assemblies that run Akka.Cluster in a browser.</summary>
 internal static class AkkaPack

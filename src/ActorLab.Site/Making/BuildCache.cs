@@ -1,4 +1,4 @@
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>Keeps what is slow to make from one run to the next. Several processes may share the folder.</summary>
 internal sealed class BuildCache(string folder)

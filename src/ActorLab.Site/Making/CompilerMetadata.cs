@@ -1,6 +1,6 @@
 using Mono.Cecil;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>Removes the attributes and the names of parameters that only compilers read, to make the first download smaller.</summary>
 internal static class CompilerMetadata

@@ -1,7 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>
 /// Reduces linq2db to a shell. The tab replaces every SQL journal, so it never runs that library. But programs name its providers and

@@ -1,7 +1,10 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
+using ActorLab.Controller;
+using ActorLab.Exhibits;
+using ActorLab.Playground;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>The list of all that can be played, which the page shows before the engine has loaded, and the source of each.</summary>
 internal sealed class Gallery(Inputs inputs, StaticSite site, AlgorithmSet algorithms, bool isPublished)

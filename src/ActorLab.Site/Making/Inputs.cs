@@ -1,4 +1,4 @@
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>What the build has found for the site, from a file of <c>name=value</c> lines.</summary>
 internal sealed class Inputs

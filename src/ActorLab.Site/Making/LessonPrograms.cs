@@ -1,7 +1,8 @@
 using System.Text.Json.Nodes;
 using ActorLab.Console;
+using ActorLab.Playground;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>Compiles the programs that a lesson opens, and the edits that it makes, so that its reader need not wait for that.</summary>
 internal static class LessonPrograms

@@ -1,14 +1,17 @@
 using System.Text.Json.Nodes;
 using ActorLab.BrowserBank;
 using ActorLab.Cluster;
+using ActorLab.Controller;
+using ActorLab.Exhibits;
+using ActorLab.Playground;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>Adds a file for each lesson of the course, which the page loads when the lesson is opened.</summary>
 internal static class LessonShelf
 {
     /// <summary>How many steps each lesson had in 0.5.0, whose readers have stored their places as counts of steps.</summary>
-    private const string ReleasedSteps = "src/ActorLab.Site/Making/Released/lesson-steps.json";
+    private const string ReleasedSteps = "src/ActorLab.Site/Making/lesson-steps-0.5.0.json";
 
     /// <returns>The list for the gallery, in the course's order.</returns>
     public static JsonArray Add(Inputs inputs, StaticSite site, Course course, JsonNode holders) => course.All.ToJson(plan =>

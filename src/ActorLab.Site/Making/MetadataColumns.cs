@@ -3,7 +3,7 @@ using System.Reflection.Metadata;
 using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>A metadata table whose bytes are stored column by column. A column is one byte wide.</summary>
 /// <param name="Start">Its offset in the file.</param>

@@ -1,8 +1,10 @@
 using System.IO.Compression;
 using System.Text;
 using System.Text.Json.Nodes;
+using ActorLab.Controller;
+using ActorLab.Playground;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>The first frames of the run that a click in the gallery starts. The page plays them while .NET starts in the browser.</summary>
 internal static class Openings

@@ -4,8 +4,10 @@ using System.Text;
 using System.Text.Json.Nodes;
 using ActorLab.BrowserCluster;
 using ActorLab.BrowserPrograms;
+using ActorLab.Controller;
+using ActorLab.Playground;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>
 /// Puts the runtime and the assemblies into a few compressed files, so that their size does not depend on the web server. A pack is the

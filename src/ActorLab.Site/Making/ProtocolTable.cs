@@ -1,6 +1,9 @@
 using System.Text.Json.Nodes;
+using ActorLab.Controller;
+using ActorLab.Exhibits;
+using ActorLab.Playground;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>Adds the comparison of the protocols of agreement: its table, and the pictures of the run behind each cell.</summary>
 internal static class ProtocolTable

@@ -1,8 +1,9 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using ActorLab.Checking;
+using ActorLab.Playground;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>A puzzle for each mutant: the setting in which the checker catches it, and a shortest way to do so.</summary>
 internal static class Puzzles

@@ -1,12 +1,14 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
+using ActorLab.Controller;
+using ActorLab.Playground;
 using Markdig;
 using Markdig.Extensions.AutoIdentifiers;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>The course's chapters as trees of elements, which the page builds without parsing any markup.</summary>
 internal sealed partial class Readings
@@ -53,7 +55,7 @@ internal sealed partial class Readings
         gallery["readings"] = _pages.Select(NameOf).ToJson();
         gallery["course"] = _rows.SelectMany(row => row.Groups["lesson"].Captures.Select(lesson => new JsonObject
         {
-            ["lesson"] = lesson.Value,
+            ["lesson"] = lesson.Value == "single-decree-paxos" ? "paxos" : lesson.Value, // its name in links and in readers' progress
             ["topic"] = row.Groups["topic"].Value,
             ["chapter"] = LinkOf(CoursePage, row.Groups["link"].Value).Text("href"),
         })).ToJson(row => row);

@@ -1,7 +1,10 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
+using ActorLab.Controller;
+using ActorLab.Exhibits;
+using ActorLab.Playground;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>Makes the playground as static files, which refer to each other by relative paths only.</summary>
 internal static class SiteMaker
@@ -41,12 +44,9 @@ internal static class SiteMaker
         LessonShelf.AddPuzzles(site, algorithms, course, gallery.Object("featured"));
         new Readings(inputs.InRepository(".")).Add(site, gallery);
         ProtocolTable.Add(inputs, site);
-        var examples = new ActorSources(inputs, site);
-        gallery["programs"] = examples.AddPrograms();
-        gallery["actors"] = examples.AddReleased();
+        gallery["programs"] = new ActorSources(inputs, site).Add();
         gallery["packs"] = packs;
         gallery["akkaVersion"] = typeof(Akka.Actor.ActorSystem).Assembly.GetName().Version!.ToString(3);
-        site.Add("gallery.json", () => gallery.ToJsonString()); // A cached page of an earlier release asks for this one.
         site.Add("gallery.pack", () => Openings.Packed(gallery.ToJsonString()));
         site.Add("figures.json", () => File.ReadAllBytes(inputs.InRepository("docs/figures/figures.json")));
         site.Add("bank.hocon", () => Bank.BankSettings.Editable);

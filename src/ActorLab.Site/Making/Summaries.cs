@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
+using ActorLab.Controller;
+using ActorLab.Playground;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>The summaries in Akka.NET's XML documentation, one file for each assembly. The editor loads them on demand.</summary>
 internal static class Summaries

@@ -1,7 +1,8 @@
 using System.Reflection;
 using System.Runtime.Loader;
+using ActorLab.Playground;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 internal sealed record SiteFile(string Name, byte[] Bytes)
 {

@@ -2,7 +2,7 @@ using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using System.Text;
 
-namespace ActorLab.Playground;
+namespace ActorLab.Site;
 
 /// <summary>Puts zeros, which compress to almost nothing, in the place of what a browser does not read of an assembly.</summary>
 internal static class UnreadParts

@@ -1,5 +1,4 @@
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Workbench;
 using Akka.Cluster;
 using Direction = Akka.Remote.Transport.ThrottleTransportAdapter.Direction;

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
+using ActorLab.Checking;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Testing;
 
@@ -53,7 +55,7 @@ internal sealed class RoleWatch(LabSpec spec, SpecSubject? subject) : IDisposabl
 
     private static void RequireEvidence(IReadOnlyList<LiveVerdict> verdicts, string[] names)
     {
-        var lacking = verdicts.Where(verdict => verdict.Verdict != RunVerdict.Holds).ToList();
+        var lacking = verdicts.Where(verdict => verdict.Verdict != VerdictKind.Holds).ToList();
         var needsAny = names.Length == 0 && lacking.Count == verdicts.Count;
         if (lacking.Find(verdict => needsAny || names.Contains(verdict.Name)) is { } first)
         {
@@ -63,7 +65,8 @@ internal sealed class RoleWatch(LabSpec spec, SpecSubject? subject) : IDisposabl
 
     /// <summary>A turn that throws or fails an assertion is in no feed, so the roles themselves are asked too.</summary>
     private string? BreachIn(IReadOnlyList<LiveVerdict> verdicts) =>
-        verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => $"{verdict.Name} is broken. {verdict.Sentence}")
+        verdicts.Where(verdict => verdict.Verdict == VerdictKind.Violated)
+            .Select(verdict => $"{verdict.Name} is broken. {verdict.Sentence}")
             .Concat(spec.Nodes.SelectMany(node => node.RoleFailures))
             .FirstOrDefault();
 

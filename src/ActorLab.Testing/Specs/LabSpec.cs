@@ -83,7 +83,7 @@ public sealed class LabSpec : IAsyncDisposable
 
     /// <summary>Runs different scripts on different nodes concurrently, with shared barriers. Completes when all have finished.</summary>
     /// <exception cref="SpecFailure">
-    /// A script failed. The message names the nodes, and the inner exception is the first failure.
+    /// A script failed. The message names the nodes, and the inner exception is the first failure. Or shard ids depend on the process.
     /// </exception>
     /// <exception cref="InvalidOperationException">A node is given two scripts, or is already running one.</exception>
     public async Task Run(params Part[] parts)
@@ -105,6 +105,11 @@ public sealed class LabSpec : IAsyncDisposable
             {
                 Kind = all.Max(failed => SpecFailure.KindOf(failed.Cause)),
             };
+        }
+
+        foreach (var node in Nodes)
+        {
+            ShardIdCheck.Require(node.System);
         }
     }
 

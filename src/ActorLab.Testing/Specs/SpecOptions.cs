@@ -1,6 +1,6 @@
 using ActorLab.Cluster;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Hosting;

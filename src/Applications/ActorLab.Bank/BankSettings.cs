@@ -6,7 +6,7 @@ using Akka.Configuration;
 namespace ActorLab.Bank;
 
 /// <summary>The settings that all hosts share. Each host adds its addresses and its journal.</summary>
-internal static class BankSettings
+public static class BankSettings
 {
     public const string SystemName = "bank";
 

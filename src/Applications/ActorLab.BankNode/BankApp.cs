@@ -4,7 +4,7 @@ using ActorLab.Bank;
 namespace ActorLab.BankNode;
 
 /// <summary>What the bank's customers ask for, and how the lab judges the answers.</summary>
-internal sealed class BankApp : ClusterApp
+public sealed class BankApp : ClusterApp
 {
     public BankApp()
     {
@@ -18,21 +18,8 @@ internal sealed class BankApp : ClusterApp
         Operation("display", (node, _) => At(node).DisplayedTicket());
     }
 
-    internal override async Task<object?> RunForConsole(AppNode node, OperationOrder order) =>
-        await Serve(At(node).WithPatience(order.Limit), order).ConfigureAwait(false);
-
-    private static Task<long> Serve(Branch branch, OperationOrder order) => order.F switch
-    {
-        "deposit" => branch.Deposit(order.Key, order.Value),
-        "balance" => branch.BalanceOf(order.Key),
-        "ticket" => branch.TakeTickets(order.Value),
-        "last-ticket" => branch.LastTicket(),
-        "visit" => branch.Visit(),
-        "visits" => branch.KnownVisits(),
-        "display" => branch.DisplayedTicket(),
-        "stall" => branch.Stall(order.Value),
-        _ => throw new ArgumentException($"The bank takes no request called {order.F}."),
-    };
+    public override async Task<object?> RunForConsole(AppNode node, OperationOrder order) =>
+        await At(node).WithPatience(order.Limit).Serve(order.F, order.Key, order.Value).ConfigureAwait(false);
 
     private static Branch At(AppNode node) => node.Service<Task<Branch>>() is { IsCompletedSuccessfully: true } opening
         ? opening.Result

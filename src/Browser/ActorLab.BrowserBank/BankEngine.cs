@@ -3,15 +3,15 @@ using ActorLab.Playground;
 
 namespace ActorLab.BrowserBank;
 
-/// <summary>Gives the cluster's engine the bank, its lessons, and the adapter for code with a class <c>Branch</c>.</summary>
-internal static class BankEngine
+/// <summary>Gives the cluster's engine the bank and its lessons.</summary>
+public static class BankEngine
 {
     public static ClusterEngine Create(
         Action<string> report, Func<Compiled, IPageApplication>? loadProgram = null, Func<JsonNode, BrowserLessonHost>? programHost = null)
     {
-        return new(report, code => new BranchApplication(code), loadProgram, HostOf);
+        return new(report, new BranchApplication(), loadProgram, HostOf);
 
-        BrowserLessonHost HostOf(Lab.LessonPlan plan, JsonNode source) =>
-            plan.Run is [Lab.ProgramCourse.Name] ? programHost!(source) : new ClusterLessonHost(plan, report);
+        BrowserLessonHost HostOf(Workbench.LessonPlan plan, JsonNode source) =>
+            plan.Run is [Workbench.ProgramCourse.Name] ? programHost!(source) : new ClusterLessonHost(plan, report);
     }
 }

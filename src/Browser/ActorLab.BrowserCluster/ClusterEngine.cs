@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Playground;
 
 namespace ActorLab.BrowserCluster;
@@ -17,20 +17,22 @@ internal sealed record SearchReport(RecordLine[] Lines);
 
 /// <summary>Answers the page's requests, in the protocol of the algorithms' <see cref="Engine"/>. It holds one run or lesson.</summary>
 /// <param name="report">Tells the page how far a long answer is.</param>
-/// <param name="loadActors">Loads an assembly of actors that has no <c>Main</c>. Given null, it returns the built-in application.</param>
+/// <param name="builtIn">Runs until a program is loaded.</param>
 /// <param name="loadProgram">Loads a compiled program; null in the small engine, which runs none.</param>
 /// <param name="hostOf">Makes the host of a lesson, given also its file on the site.</param>
-internal sealed class ClusterEngine(
+public sealed class ClusterEngine(
     Action<string> report,
-    Func<byte[]?, IPageApplication> loadActors,
+    IPageApplication builtIn,
     Func<Compiled, IPageApplication>? loadProgram,
-    Func<Lab.LessonPlan, JsonNode, BrowserLessonHost> hostOf)
+    Func<Workbench.LessonPlan, JsonNode, BrowserLessonHost> hostOf)
 {
     private const int MaxMomentsAtOnce = 20;
 
     private ClusterRun? _run;
     private BrowserLessonHost? _host;
-    private IPageApplication _application = loadActors(null);
+    private IPageApplication? _program;
+
+    private IPageApplication Application => _program ?? builtIn;
 
     private LessonDesk Lessons => field ??= new((plan, source) => _host = hostOf(plan, source));
 
@@ -43,11 +45,11 @@ internal sealed class ClusterEngine(
         "search" =>
             new SearchReport(Run.Cursor.Search(request.Text("words"), Enum.Parse<WantedSteps>(request.Text("show"), ignoreCase: true))),
         "settings" => Examine(request.TextOrNull("hocon")),
-        "mask" => SharedRun.Answer(request, SettingsToShare(request)?.Sources, _application.Typed),
+        "mask" => SharedRun.Answer(request, SettingsToShare(request)?.Sources, Application.Typed),
         "mask-texts" => SharedRun.MaskTexts(request),
         "report" => new RunReport($"{Run.Now.TraceHash:x16}", Run.Now.Requests, [.. Run.Now.Path().SelectMany(moment => moment.News)]),
         "command" => Obey(request),
-        "spec" => _application.ToSpec(Run, request),
+        "spec" => Application.ToSpec(Run, request),
         "reply" => Run.Now.ReplyTo(request.Text("id")),
         "lesson" => Learn(request),
         var move => Move(move, request),
@@ -58,9 +60,7 @@ internal sealed class ClusterEngine(
     {
         var code = request.TextOrNull("assembly") is { } text ? Compiled.Parse(text) : null;
         _run = null;
-        _application = code is not null && Holders.KindOf(request.Text("kind")) == CodeKind.Program
-            ? loadProgram!(code)
-            : loadActors(code?.Assemblies[0]);
+        _program = code is null ? null : loadProgram!(code);
         return null;
     }
 
@@ -76,12 +76,12 @@ internal sealed class ClusterEngine(
 
     /// <summary>Until a program is compiled, the application is the built-in one, whose rules would drop the program's own keys.</summary>
     private NodeSettings? SettingsToShare(JsonNode request) => request.TextOrNull("hocon") is not { } hocon ? null
-        : request.Flag("isOfProgram") && !_application.IsOwn ? new NodeSettings(hocon, new SettingRules { KeepsAddresses = true })
-        : _application.SettingsOf(hocon);
+        : request.Flag("isOfProgram") && !Application.IsOwn ? new NodeSettings(hocon, new SettingRules { KeepsAddresses = true })
+        : Application.SettingsOf(hocon);
 
     private SettingsReport Examine(string? hocon)
     {
-        var settings = _application.SettingsOf(hocon);
+        var settings = Application.SettingsOf(hocon);
         return new SettingsReport(settings.ForLink, settings.Used, settings.Ignored);
     }
 
@@ -97,7 +97,7 @@ internal sealed class ClusterEngine(
         var branch = saved.Count("branch") ?? 0;
         var at = saved.Count("at") ?? int.MaxValue;
         string? trouble = null;
-        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")), _application, report, request.Flag("recordsMessages", true));
+        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")), Application, report, request.Flag("recordsMessages", true));
         foreach (var moves in branches)
         {
             Run.GoTo(0);
@@ -107,7 +107,7 @@ internal sealed class ClusterEngine(
                 {
                     Run.Restore(move);
                 }
-                catch (BadInput) when (_application.IsOwn && Run.Now.Ending is not null)
+                catch (BadInput) when (Application.IsOwn && Run.Now.Ending is not null)
                 {
                     break; // The frame says why the run has ended.
                 }

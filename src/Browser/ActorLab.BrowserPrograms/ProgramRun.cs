@@ -1,8 +1,9 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Inspection;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
 
@@ -58,22 +59,17 @@ internal sealed class ProgramRun : IApplicationRun
 
     public IEnumerable<ProgramProcess> Processes => _processes.Values;
 
-    /// <summary>A node that a fault has ended can be started again, so the run ends only when the program has ended by itself.</summary>
-    public string? Ending
-    {
-        get
-        {
-            if (_cluster.HasInjected || !_processes.Values.All(process => process.HasEnded))
-            {
-                return Clients?.Failure;
-            }
+    public string? Ending =>
+        !HasEnded ? Clients?.Failure
+        : Crash is { } crash ? $"The program has crashed: {crash}"
+        : $"The program has ended, with exit code {ExitCode}.";
 
-            var last = _processes.Values.FirstOrDefault(process => process.Crash is not null) ?? _processes.GetAt(0).Value;
-            return last.Crash is { } crash
-                ? $"The program has crashed: {crash}"
-                : $"The program has ended, with exit code {last.ExitCode}.";
-        }
-    }
+    public int? ExitCode => HasEnded && Crash is null ? _processes.GetAt(0).Value.ExitCode : null;
+
+    /// <summary>A node that a fault has ended can be started again, so the run ends only when the program has ended by itself.</summary>
+    private bool HasEnded => !_cluster.HasInjected && Processes.All(process => process.HasEnded);
+
+    private string? Crash => Processes.Select(process => process.Crash).FirstOrDefault(crash => crash is not null);
 
     private bool HasCluster => _cluster.Nodes.Any(node => node.Membership is not null) || _settings.HasLabAddresses;
 
@@ -91,7 +87,7 @@ internal sealed class ProgramRun : IApplicationRun
             await process.Run().ConfigureAwait(false);
             if (process.Crash is { } crash)
             {
-                _crash ??= new RunFinding(AppJudges.KeepRunning, Basis.Nodes, RunVerdict.Broken, crash) { At = Reported.Now };
+                _crash ??= new RunFinding(AppJudges.KeepRunning, Basis.Nodes, VerdictKind.Violated, crash) { At = Reported.Now };
             }
         };
     }
@@ -111,14 +107,14 @@ internal sealed class ProgramRun : IApplicationRun
     public LiveVerdict[] Verdicts(long now)
     {
         var ofNodes = _cluster.Judges.JudgeCluster(now).Where(finding => finding.Name != SingleInstanceJudge.Name);
-        var failures = ofNodes.Append(_crash).OfType<RunFinding>().Where(finding => finding.Verdict == RunVerdict.Broken).ToList();
+        var failures = ofNodes.Append(_crash).OfType<RunFinding>().Where(finding => finding.Verdict == VerdictKind.Violated).ToList();
         var claims = _cluster.Judges.JudgeClaims(_program.Manifest?.Demands.Claims ?? []);
         List<LiveVerdict> verdicts = [.. failures.Concat(claims).Select(finding => finding.ToVerdict(now))];
 
         // The checks of members and instances would be wrong about a program that forms several clusters.
         var clusters = _cluster.Nodes.Select(node => node.Membership?.System.Name).OfType<string>().Distinct();
         var isOneCluster = HasCluster && clusters.Count() < 2;
-        var watched = WatchedOrders.Verdicts(Users, _program.Manifest?.Workloads ?? [], now, "client finish ends the run, and judges it")
+        var watched = WatchedOrders.Verdicts(Users, _program.Manifest?.Workloads ?? [], now, "client finish ends the run, and checks it")
             .Where(verdict => verdict.Name switch
             {
                 SingleInstanceJudge.Name or WholeCluster.Name => isOneCluster,
@@ -131,7 +127,7 @@ internal sealed class ProgramRun : IApplicationRun
             // To have seen nothing wrong is no evidence that the program is right.
             verdicts.Add(new LiveVerdict(
                 NoFailures, "No process crashes, no actor fails again and again, and every message can be serialized.",
-                RunVerdict.NotReached, 0, "None was seen so far."));
+                VerdictKind.NotJudged, 0, "None was seen so far."));
         }
 
         return Clients?.Revise(verdicts, now) ?? [.. verdicts];

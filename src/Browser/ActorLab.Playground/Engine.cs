@@ -10,7 +10,7 @@ namespace ActorLab.Playground;
 /// <summary>Answers the page's requests. It holds one run, and the algorithms that a reader has compiled.</summary>
 /// <param name="read">Gives the bytes of an assembly, by name.</param>
 /// <param name="report">Tells the page how far a long answer is.</param>
-internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
+public sealed class Engine(Func<string, byte[]> read, Action<string> report)
 {
     /// <summary>The trimmer's name for <see cref="IsWhole"/>.</summary>
     public const string WholeFeature = "ActorLab.Playground.IsWhole";
@@ -212,7 +212,7 @@ internal sealed class Engine(Func<string, byte[]> read, Action<string> report)
     }
 
     private void Report(CheckProgress progress) =>
-        report($"{Counted.Of(progress.Distinct, "world")} so far, up to {Counted.Of(progress.Depth, "step")} from here");
+        report($"{Counted.Of(progress.Distinct, "state")} so far, up to {Counted.Of(progress.Depth, "step")} from here");
 
     private static string TextOf(ScriptFile schedule) =>
         JsonSerializer.Serialize(schedule, new JsonSerializerOptions(JsonSerializerDefaults.Web) { WriteIndented = true });

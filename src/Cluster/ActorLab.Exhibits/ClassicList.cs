@@ -36,10 +36,10 @@ using ActorLab.Algorithms.Web;
 using ActorLab.Cluster.Crdt;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>The algorithms that ship with the lab, in the order in which people read of them. Nothing else names them all.</summary>
-internal static class ClassicList
+public static class ClassicList
 {
     public static Seq<Algorithm> All => [.. OneByOne()];
 

@@ -2,34 +2,6 @@ using ActorLab.Core;
 
 namespace ActorLab.Checking;
 
-/// <summary>What an exploration concluded about one property.</summary>
-public enum VerdictKind
-{
-    /// <summary>The property holds: an <c>Always</c> in every reachable world, a <c>Temporal</c> for every fair behaviour.</summary>
-    Holds,
-
-    /// <summary>The property is violated: an <c>Always</c> in some reachable world, a <c>Temporal</c> by some fair behaviour.</summary>
-    Violated,
-
-    /// <summary>A <c>Sometimes</c> property is true in some reachable world.</summary>
-    Reached,
-
-    /// <summary>A <c>Sometimes</c> property is true in no reachable world, and the exploration was complete.</summary>
-    NeverReached,
-
-    /// <summary>The exploration stopped before it could decide the property.</summary>
-    Undecided,
-
-    /// <summary>The property was not selected for checking.</summary>
-    Skipped,
-
-    /// <summary>
-    /// The exploration was complete but had nothing to judge: no initial world, no fair behaviour within the constraint, or none of the
-    /// events that an invariant <see cref="Property.Always.Covers"/>.
-    /// </summary>
-    NotJudged,
-}
-
 /// <summary>The model checker's verdict on one property.</summary>
 /// <param name="Property">The property.</param>
 /// <param name="Kind">What the checker concluded.</param>
@@ -38,10 +10,20 @@ public enum VerdictKind
 public sealed record Verdict(Property Property, VerdictKind Kind, Story? Story, string? Error)
 {
     /// <summary>Whether a goal that was never reached may lie beyond a bound of the search, or need events that the setting lacks.</summary>
-    internal bool IsInconclusive { get; init; }
+    public bool IsInconclusive { get; init; }
 
     /// <summary>Whether the property was not judged only because nothing happened that tests it.</summary>
-    internal bool IsUntested { get; init; }
+    public bool IsUntested { get; init; }
+
+    /// <summary>What it counts as in the whole. A complete search that misses a goal has proved it unreachable, unless a bound cut it off.</summary>
+    public VerdictKind CountsAs => Kind switch
+    {
+        VerdictKind.Reached => VerdictKind.Holds,
+        VerdictKind.NeverReached => IsInconclusive ? VerdictKind.Undecided : VerdictKind.Violated,
+        VerdictKind.Skipped => VerdictKind.NotJudged,
+        VerdictKind.NotJudged when !IsUntested => VerdictKind.Undecided,
+        _ => Kind,
+    };
 }
 
 /// <summary>A step that threw an exception: a violated <see cref="Invariant"/>, or a bug in the role or model.</summary>
@@ -94,7 +76,7 @@ public sealed record CheckResult(
         verdict.IsUntested || verdict.Kind is VerdictKind.Holds or VerdictKind.Reached or VerdictKind.Skipped);
 
     /// <summary>Whether some property was not tested, and no other holds.</summary>
-    internal bool TestedNothing =>
+    public bool TestedNothing =>
         Verdicts.Any(verdict => verdict.IsUntested) && Verdicts.All(verdict => verdict.Kind != VerdictKind.Holds);
 
     /// <summary>A shortest path to a violation or a failed step; null if there is none.</summary>

@@ -1,7 +1,7 @@
 namespace ActorLab.Checking;
 
 /// <summary>Numbers values from 0, in the order in which they turn up. Equal values get one number.</summary>
-internal sealed class Numbering<T>
+public sealed class Numbering<T>
     where T : notnull
 {
     private readonly Dictionary<T, int> _numbers = [];

@@ -53,10 +53,10 @@ public sealed record StoryStep(
     public Seq<StoryStep> Boots { get; init; }
 
     /// <summary>What a model draws of the world after the step.</summary>
-    internal Seq<Core.Figures.Figure> Figures { get; init; }
+    public Seq<Core.Figures.Figure> Figures { get; init; }
 
     /// <summary>The step as a role's turn; null if it is none, or if it failed.</summary>
-    internal Happening? Turn => Input is null || After is null
+    public Happening? Turn => Input is null || After is null
         ? null
         : new Happening(Where, Input, Input is Core.Input.Boot ? null : Before, After, Effects) { ClockRead = Clock };
 
@@ -115,7 +115,7 @@ public sealed record Story(Seq<StoryStep> Boots, Seq<StoryStep> Steps)
     public override string ToString() => Marked((_, _) => []);
 
     /// <param name="marks">The lines to add below a step, given its number: from 1, and 0 for a first boot.</param>
-    internal string Marked(Func<StoryStep, int, IEnumerable<string>> marks)
+    public string Marked(Func<StoryStep, int, IEnumerable<string>> marks)
     {
         var text = new StringBuilder();
         foreach (var step in Boots.Where(step => !step.Effects.IsEmpty || !step.Changed.IsEmpty || step.Error is not null))

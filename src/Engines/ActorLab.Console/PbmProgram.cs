@@ -1,7 +1,6 @@
 namespace ActorLab.Console;
 
 /// <summary>The program <c>pbm</c>: one command and out, a prompt, or a script from standard input.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PbmProgram
 {
     /// <summary>Runs in this process's terminal; Ctrl-C stops the command that runs.</summary>
@@ -41,7 +40,7 @@ public static class PbmProgram
 
     /// <summary>Shows an exception that no command expects.</summary>
     /// <returns>The exit code.</returns>
-    internal static int Report(IReadOnlyList<string> args, PbmIo io, Exception error) =>
+    public static int Report(IReadOnlyList<string> args, PbmIo io, Exception error) =>
         PbmSession.End(Renderers.For(io, args.Contains("--json")), UnexpectedError.Report("pbm", error), ExitCode.Failed);
 
     private static async Task<int> RunSession(IReadOnlyList<string> args, PbmIo io, CancellationToken stopped)

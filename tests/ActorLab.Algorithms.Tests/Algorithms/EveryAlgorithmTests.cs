@@ -1,6 +1,6 @@
 using ActorLab.Checking;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests;
 
@@ -39,6 +39,6 @@ public sealed class EveryAlgorithmTests
         var runs = Seeds.Of(3).Select(seed => Simulator.Run(scenario, options with { Seed = seed })).ToList();
 
         Assert.All(runs, run => Assert.True(run.Violation is null, $"Seed {run.Seed}: {run.Violation?.Reason}"));
-        Assert.Contains(runs.SelectMany(run => run.Verdicts), verdict => verdict.Finding == Finding.Held);
+        Assert.Contains(runs.SelectMany(run => run.Verdicts), verdict => verdict.Kind == VerdictKind.Holds);
     }
 }

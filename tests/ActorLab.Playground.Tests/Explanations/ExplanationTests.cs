@@ -74,7 +74,7 @@ public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper o
             new(3, "akka.cluster { roles = [clerk], singleton.role = clerk }\nn1.akka.cluster.roles = [seed]", 115));
 
         Assert.Matches("The coordinator runs on n2, the oldest member with the role clerk, while the regions ask n1", transcript);
-        Assert.Matches(@"(?s)\n1?\d\.\d s Recovery: Undecided(?!.*Recovery: Holds).*Recovery: Broken", transcript);
+        Assert.Matches(@"(?s)\n1?\d\.\d s Recovery: Undecided(?!.*Recovery: Holds).*Recovery: Violated", transcript);
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper o
         var transcript = await Transcript(new(1, $"{Resolver}.stable-after = 5s", 70, new TypedLine(10, "bank stall 60s")));
 
         Assert.Matches(@"On n1, /user/display does not keep up: \d+ messages", transcript);
-        Assert.DoesNotContain("Recovery: Broken", transcript, StringComparison.Ordinal);
+        Assert.DoesNotContain("Recovery: Violated", transcript, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -162,7 +162,7 @@ public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper o
         {
             var (transcript, score) = await cluster.Play(script);
             var mayBeMisplaced = script.Settings.Contains("singleton.role", StringComparison.Ordinal);
-            if (!mayBeMisplaced && transcript.Contains("Recovery: Broken", StringComparison.Ordinal))
+            if (!mayBeMisplaced && transcript.Contains("Recovery: Violated", StringComparison.Ordinal))
             {
                 score.Wrong.Add("The bank was correct, and is said not to have recovered.");
             }

@@ -1,7 +1,8 @@
 using System.Text.RegularExpressions;
 using ActorLab.BrowserCluster;
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Playground;
 
@@ -68,7 +69,7 @@ internal sealed class OutageCauses(TruthScore score)
         }
 
         score.Outages += wasLong ? 0 : 1;
-        if (moment.Verdicts.Select(verdict => verdict.Verdict).Worst() == RunVerdict.Holds)
+        if (moment.Verdicts.Select(verdict => verdict.Verdict).Worst() == VerdictKind.Holds)
         {
             score.Wrong.Add($"{moment.Name}: the verdict is green during an outage of {requests}.");
         }

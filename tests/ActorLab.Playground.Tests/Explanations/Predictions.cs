@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using ActorLab.Applications;
 using ActorLab.BrowserCluster;
+using ActorLab.Inspection;
 
 namespace ActorLab.Tests.Playground;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using ActorLab.Agent;
-using ActorLab.Applications;
 using ActorLab.BrowserCluster;
 using ActorLab.Core;
+using ActorLab.Inspection;
 
 namespace ActorLab.Tests.Playground.Goals;
 

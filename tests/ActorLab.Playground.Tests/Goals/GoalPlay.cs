@@ -4,8 +4,8 @@ using ActorLab.BrowserCluster;
 using ActorLab.BrowserPrograms;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Playground.Goals;
 
@@ -135,7 +135,7 @@ internal sealed class GoalPlay
     {
         if (_host is ProgramLessonHost { Position.Moment.Messages.After: { } actors })
         {
-            return actors.Remote.SelectMany(remote => Applications.MessageMoves.Of(remote, actors)).Select(move => move.Line);
+            return actors.Remote.SelectMany(remote => Inspection.MessageMoves.Of(remote, actors)).Select(move => move.Line);
         }
 
         var nodes = Now is Moment moment

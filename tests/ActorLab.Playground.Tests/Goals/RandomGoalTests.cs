@@ -1,7 +1,7 @@
 using ActorLab.BrowserBank;
 using ActorLab.Core;
-using ActorLab.Lab;
-using ActorLab.Playground;
+using ActorLab.Site;
+using ActorLab.Workbench;
 using Xunit.Abstractions;
 
 namespace ActorLab.Tests.Playground.Goals;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Specs.Processes;
 
 namespace ActorLab.Specs.Applications;
@@ -88,7 +88,7 @@ public sealed class AppUpSpecs
     [Trait("Tier", "Weekly")]
     public async Task A_node_without_a_cluster_joins_by_address_and_its_children_end_with_it()
     {
-        await using var lab = await LabProcess.Start("--app", Apps.Plain, "--without=n3", "--seeds=as-configured", "--arg=forks");
+        await using var lab = await LabProcess.Start("--app", Apps.Plain, "--without=n3", "--seed-nodes=as-configured", "--arg=forks");
         await lab.Succeeds("cluster leave n1"); // the only seed
         await lab.Succeeds("node start n3");
         var address = $"akka.tcp://plain@127.0.0.1:{lab.Run.Nodes[1].RemotingPort}";

@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using ActorLab.Agent;
-using ActorLab.Applications;
 using ActorLab.Bank;
 using ActorLab.Console;
+using ActorLab.Inspection;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Remote;

@@ -1,5 +1,5 @@
-using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Inspection;
 
 namespace ActorLab.Specs.Applications;
 

@@ -1,4 +1,4 @@
-using ActorLab.Lab;
+using ActorLab.Exhibits;
 using ActorLab.Specs.Processes;
 using ActorLab.Specs.Seeded;
 

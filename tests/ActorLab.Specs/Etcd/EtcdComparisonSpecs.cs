@@ -1,5 +1,5 @@
 using ActorLab.Console;
-using ActorLab.Lab.Etcd;
+using ActorLab.Exhibits.Etcd;
 using ActorLab.Specs.Processes;
 using Google.Protobuf;
 using Grpc.Core;

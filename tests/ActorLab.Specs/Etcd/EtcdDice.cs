@@ -1,8 +1,8 @@
-using ActorLab.Lab.Etcd;
+using ActorLab.Exhibits.Etcd;
 using Google.Protobuf;
-using SortOrder = ActorLab.Lab.Etcd.RangeRequest.Types.SortOrder;
-using SortTarget = ActorLab.Lab.Etcd.RangeRequest.Types.SortTarget;
-using Target = ActorLab.Lab.Etcd.Compare.Types.CompareTarget;
+using SortOrder = ActorLab.Exhibits.Etcd.RangeRequest.Types.SortOrder;
+using SortTarget = ActorLab.Exhibits.Etcd.RangeRequest.Types.SortTarget;
+using Target = ActorLab.Exhibits.Etcd.Compare.Types.CompareTarget;
 
 namespace ActorLab.Specs.Etcd;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using ActorLab.Lab;
-using ActorLab.Lab.Etcd;
+using ActorLab.Controller;
+using ActorLab.Exhibits.Etcd;
 using ActorLab.Specs.Processes;
 using Google.Protobuf;
 

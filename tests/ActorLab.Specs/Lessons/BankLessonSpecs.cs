@@ -1,4 +1,5 @@
-using ActorLab.Lab;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 using static ActorLab.Specs.Lessons.Classroom;
 
 namespace ActorLab.Specs.Lessons;

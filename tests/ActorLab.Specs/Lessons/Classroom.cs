@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Lab;
 using ActorLab.Models;
 using ActorLab.Specs.Processes;
+using ActorLab.Workbench;
 
 namespace ActorLab.Specs.Lessons;
 

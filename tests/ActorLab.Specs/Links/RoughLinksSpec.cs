@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Checking;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Specs;
 
@@ -53,7 +53,7 @@ public sealed class RoughLinksSpec(ITestOutputHelper output)
         spec.CheckOneLeaderPerTerm();
         var judged = LinearizabilityChecker.Check(users.History, KvStoreModel.Instance);
         spec.Say($"{users.Acknowledged} of {users.History.Operations.Count} operations acknowledged; {torn} frames damaged and {refused} refused; {judged.Verdict}");
-        Assert.Equal(LinearizabilityVerdict.Linearizable, judged.Verdict);
+        Assert.Equal(VerdictKind.Holds, judged.Verdict);
     }
 
     private static TimeSpan Millis(double count) => TimeSpan.FromMilliseconds(count);

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text;
+using ActorLab.Cluster;
 using ActorLab.Console;
-using ActorLab.Lab;
 using ActorLab.Specs.Pages;
 using ActorLab.Specs.Processes;
 using YamlDotNet.Serialization;

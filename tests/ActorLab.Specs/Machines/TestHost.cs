@@ -3,7 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Specs.Processes;
 
 namespace ActorLab.Specs.Machines;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Specs.Processes;
 
 namespace ActorLab.Specs.Pages;

@@ -34,7 +34,7 @@ public sealed class AkkaSpecs
         await page.GoToSecond(42);
         await page.Shows("[data-node=n1].down");
         await page.Shows("[data-node=n2] .singleton", "BecomingOldest");
-        await page.Shows("run-verdict.notJudged");
+        await page.Shows("run-verdict.undecided");
         await page.Press("Akka's log");
         await page.Press("Show the whole log");
         await page.Shows("dialog .output", "and forming a new cluster");

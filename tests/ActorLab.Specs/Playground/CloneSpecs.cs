@@ -1,7 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
-using ActorLab.Lab;
+using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Specs.Live;
 using ActorLab.Specs.Processes;
 

@@ -68,7 +68,7 @@ public sealed class DroppedProgramSpecs
     public async Task A_zip_runs_without_its_clutter_and_its_secrets_reach_a_link_only_by_choice()
     {
         var zip = ZipOf(
-            (@"Shop\Program.cs", Encoding.Latin1.GetBytes(Program.ReplaceLineEndings("\r\n"))),
+            (@"Shop\Program.cs", Encoding.UTF8.GetBytes(Program.ReplaceLineEndings("\r\n"))),
             ("Shop/Names.cs", [0xff, 0xfe, .. Encoding.Unicode.GetBytes("""static class Names { public const string First = "Zoë"; }""")]),
             ("Shop/appsettings.json", [0xef, 0xbb, 0xbf, .. Encoding.UTF8.GetBytes(Settings)]),
             ("Shop/.env", [.. "A=1"u8]), ("Shop/obj/Junk.cs", [.. "junk"u8]), ("Shop/data.bin", [1, 0, 0, 0]),
@@ -78,6 +78,7 @@ public sealed class DroppedProgramSpecs
         await Drop(page, "shop.zip", zip);
         await page.Shows(Output, "Grüße, Zoë");
         await page.Shows("page-notice", "such files hold secrets: .env.");
+        await page.Shows("page-notice", "not UTF-8 text: data.bin.");
 
         var files = await page.DownloadFiles();
         Assert.Equal(["Names.cs", "Program.cs", "appsettings.json"], files.Keys.Order(StringComparer.Ordinal));
@@ -117,6 +118,7 @@ public sealed class DroppedProgramSpecs
             (small[..^30], "damaged"), (encrypted, "is encrypted"), (bomb, "unpacks to more than 10 MiB"),
             (new byte[(20 << 20) + 1], "larger than 20 MiB"), (ZipOfEmptyFiles(5_001), "more than 5,000 files"),
             (ZipOfEmptyFiles(201), "takes 200 files"), (ZipOf(("README.md", [.. "Hello"u8])), "no C#"),
+            (ZipOf(("Program.cs", Encoding.Latin1.GetBytes(Program))), "Program.cs is not UTF-8 text"),
         })
         {
             await Drop(page, "bad.zip", bytes);

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Text.Json.Nodes;
 using ActorLab.Lab;
 using ActorLab.Specs.Live;
@@ -104,7 +105,9 @@ public sealed class LearningSpecs
     public async Task Every_puzzle_that_is_a_last_level_is_solved_by_clicks()
     {
         await using var site = await ServedSite.Start();
-        var topics = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(ServedSite.Folder, "gallery.json")))!["featured"]!.AsObject();
+        await using var gallery =
+            new GZipStream(File.OpenRead(Path.Combine(ServedSite.Folder, "gallery.pack")), CompressionMode.Decompress);
+        var topics = (await JsonNode.ParseAsync(gallery))!["featured"]!.AsObject();
         foreach (var name in topics.SelectMany(topic => topic.Value!.AsObject()).Select(puzzle => puzzle.Key).Distinct())
         {
             var page = await site.Open($"#puzzle/{name}");

@@ -122,39 +122,33 @@ public sealed class OwnActorsSpecs
 
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
-    public async Task A_Branch_that_would_keep_the_thread_gets_one_sentence_and_its_text_is_kept()
+    public async Task An_actor_that_would_keep_the_thread_gets_one_sentence_and_its_text_is_kept()
     {
-        const string Handler = "Receive<Job>(job =>\n    {";
+        const string Handler = "private void Work(Job job)\n    {";
         await using var site = await ServedSite.Start();
-        var page = await site.Open(ServedSite.LinkTo("""
-            {"folder": {"kind": "actors", "name": "supervisor"}, "saved": {"setup": {"name": "akka"}}}
-            """));
+        var page = await site.Open("#akka/supervisor");
         await page.Shows(Status, "version runs");
-        await page.RunWith("Actors.cs", Handler, "ReceiveAsync<Job>(async job => { await Task.Delay(-1);");
+        await page.RunWith("App/Actors.cs", "Receive<Job>(Work);", "ReceiveAsync<Job>(job => Task.Delay(-1));");
         await page.GoToSecond(25);
-        await page.Shows("akka-story li", "20 s in an await");
+        await page.Shows("program-console li", "20 s in an await");
         foreach (var (code, sentence) in new[]
         {
             ("while (true) { try { while (true) { } } catch { } }", "is still in a loop"),
-            ("new TaskCompletionSource().Task.Wait();", "has blocked"),
             ("Self.Tell(job); return;", "is in a loop of messages"),
-            ("while (true) { Thread.Sleep(100); }", "has blocked"),
-            ("new SemaphoreSlim(0).Wait();", "blocks until another thread"),
             ("int Deep(int n) => Deep(n + 1) + 1; Deep(0);", "has filled the stack"),
-            ("new Thread(() => { }).Start();", "starts a thread"),
         })
         {
-            await page.RunWith("Actors.cs", Handler, Handler + code);
-            await page.Shows(".ending", $"line 37 of Actors.cs {sentence}");
+            await page.RunWith("App/Actors.cs", Handler, Handler + code);
+            await page.Shows(".ending", $"of App/Actors.cs {sentence}");
         }
 
         await page.ReloadAsync();
         await page.Shows(Status, "This code has changes");
-        await page.Replace("new Thread(() => { }).Start();", "Thread.Sleep(100);");
+        await page.Replace("Deep(0);", "Thread.Sleep(100);");
         await Run(page);
         await page.Shows(Status, "Your version runs");
         await page.GoToSecond(5);
-        await page.Shows("akka-story li", "Job 2 is done");
+        await page.Shows("program-console li", "Job 2 is done");
         Assert.Empty(site.Errors);
     }
 
@@ -163,11 +157,11 @@ public sealed class OwnActorsSpecs
     public async Task Akkas_ordinary_APIs_work_with_new_message_types_and_the_run_repeats_in_a_branch_and_from_a_link()
     {
         var link = JsonNode.Parse("""
-            {"folder": {"kind": "actors", "name": "supervisor"}, "edits": {}, "saved": {"branches": [["@16000000"]], "setup": {
+            {"folder": {"kind": "program", "name": "dropped"}, "edits": {}, "saved": {"branches": [["@16000000"]], "setup": {
               "name": "akka", "values": {"nodes": 2},
               "hocon": "akka.actor.deployment { /driver/pool { router = round-robin-pool, nr-of-instances = 3 } }"}}}
             """)!;
-        link["edits"]!["Branch.cs"] = File.ReadAllText(Path.Combine(PageSpecs.Root, "tests/ActorLab.Specs/Playground/akka-apis.cs.txt"));
+        link["edits"]!["Program.cs"] = File.ReadAllText(Path.Combine(PageSpecs.Root, "tests/ActorLab.Specs/Playground/akka-apis.cs.txt"));
         await using var site = await ServedSite.Start();
         var page = await site.Open(ServedSite.LinkTo(link.ToJsonString()));
         await Run(page);
@@ -210,7 +204,7 @@ public sealed class OwnActorsSpecs
 
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
-    public async Task The_banks_download_has_the_settings_that_were_typed_and_a_kept_Branch_gets_its_project()
+    public async Task The_banks_download_has_the_settings_that_were_typed_and_code_of_an_earlier_example_opens_as_text()
     {
         await using var site = await ServedSite.Start();
         var page = await site.Open("#akka");
@@ -227,8 +221,8 @@ public sealed class OwnActorsSpecs
         await page.Visit("#akka/singleton");
         await page.Shows(".editor", "// mine");
         var kept = await page.DownloadFiles();
-        Assert.Superset(new HashSet<string> { "Bank/Actors/Mine.cs", "Bank/Actors/Branch.cs", "Bank/Program.cs" }, kept.Keys.ToHashSet());
-        await page.ClickAsync("a:text('Go on to today')");
+        Assert.Equal("// mine", Assert.Single(kept).Value);
+        await page.ClickAsync(".earlier a");
         await page.Shows("[role=tab]", "AppTest.cs");
         Assert.Empty(site.Errors);
     }

@@ -3,6 +3,7 @@ using ActorLab.Lab;
 using ActorLab.Simulation;
 using ActorLab.Specs.Live;
 using ActorLab.Specs.Processes;
+using ActorLab.Workbench;
 
 namespace ActorLab.Specs.Playground;
 
@@ -111,7 +112,8 @@ public sealed class PlaygroundSpecs
         {
             Assert.DoesNotContain(site.Served, file => file.Path.Contains("whole", StringComparison.Ordinal));
             var time = TimeSpan.FromSeconds(1);
-            var (scenario, options) = new SimulationRequest(name, new Dictionary<string, int>(), 3, time, time / 2, "all", null).Build();
+            var (scenario, options) =
+                new SimulationRequest(name, new Dictionary<string, int>(), 3, time, time / 2, "all", null).Build(AlgorithmIndex.Known);
             var setup = $$"""{"name": "{{name}}", "seed": 3, "faults": "all", "users": "busy", "millis": 1000}""";
             await page.Visit(ServedSite.LinkTo($$$"""{"saved": {"setup": {{{setup}}}, "branches": [["@1000000"]]}}"""));
             await page.Shows(".ending", $"{Simulator.Run(scenario, options).TraceHash:x32}");
@@ -161,7 +163,7 @@ public sealed class PlaygroundSpecs
         var page =
             await site.Open(ServedSite.LinkTo("""{"saved": {"setup": {"name": "paxos", "steered": true, "values": {"ballots": 3}}}}"""));
         await page.Press("Can it still break?");
-        await page.Shows(".answer", "worlds so far");
+        await page.Shows(".answer", "states so far");
         await page.Press("Stop");
         await page.Shows(".answer", "Stopped, so it is undecided");
         await page.Press("Step");
@@ -192,7 +194,7 @@ public sealed class PlaygroundSpecs
         await page.ClickAsync("button:text-is('Check')");
         await page.Shows(".answer", "Mutual Exclusion can break");
         await page.Press("Share");
-        await page.SetInputFilesAsync(".sheet[open] input[type=file]", Path.Combine(ServedSite.Folder, "gallery.json"));
+        await page.SetInputFilesAsync(".sheet[open] input[type=file]", Path.Combine(ServedSite.Folder, "figures.json"));
         await page.Shows("page-notice", "is not a replay file");
         await page.Press("Can it still break?");
         await page.Press("Play it");

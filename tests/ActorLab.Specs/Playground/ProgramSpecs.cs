@@ -80,7 +80,7 @@ public sealed class ProgramSpecs
         [
             $"{frame["play"]!["ending"]}", .. TextsIn(akka["explanation"]), .. TextsIn(akka["program"]!["replaced"]),
             .. akka["ownLog"]!.AsArray().Select(line => $"{line!["node"]}: {line["text"]}"),
-            .. verdicts.Select(verdict => $"{verdict!["name"]}: {verdict["standing"]}. {verdict["sentence"]}"),
+            .. verdicts.Select(verdict => $"{verdict!["name"]}: {verdict["verdict"]}. {verdict["sentence"]}"),
         ];
         return string.Join('\n', lines);
     }

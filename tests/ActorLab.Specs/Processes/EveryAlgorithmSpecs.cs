@@ -1,3 +1,5 @@
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Lab;
 
 namespace ActorLab.Specs.Processes;
@@ -25,7 +27,7 @@ public sealed class EveryAlgorithmSpecs(ITestOutputHelper output)
             var folder = LabProcess.NewFolder();
             var record = await tester.Test(request, folder, _ => { }, CancellationToken.None);
             output.WriteLine($"{request.Command()}: {record.Sentence}");
-            Assert.True(record.Verdict == RunVerdict.Holds, $"{request.Command()}: {record.Sentence} Its report is in {folder}.");
+            Assert.True(record.Verdict == VerdictKind.Holds, $"{request.Command()}: {record.Sentence} Its report is in {folder}.");
             Directory.Delete(folder, recursive: true);
         });
     }

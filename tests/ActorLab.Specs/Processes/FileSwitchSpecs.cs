@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Specs.Applications;
 using ActorLab.Specs.Machines;
 using ActorLab.Specs.Seeded;

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net.Http.Headers;
 using System.Text.Json;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Lab;
 
 namespace ActorLab.Specs.Processes;

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Lab;
 using Serilog.Core;
 
@@ -14,7 +15,7 @@ public sealed class LeaderLab : IAsyncLifetime
     private readonly TempFolder _folder = new();
     private readonly MeterListener _meter = new();
     private DataFolder _data = null!;
-    private LabContext _lab = null!;
+    private RunningLab _lab = null!;
     private ConsolePort _console = null!;
     private PbmClient _client = null!;
     private int _requests;
@@ -25,8 +26,8 @@ public sealed class LeaderLab : IAsyncLifetime
         _data = DataFolder.Open(_folder.Path, options.Shape, fresh: false);
         var tokenFile = Path.Combine(_folder.Path, "token");
         var token = LabToken.Create(tokenFile);
-        _lab = LabContext.Assemble(options, _data, (tokenFile, token), Logger.None);
-        await new LaunchSequence(_lab).Run(_ => { }, CancellationToken.None);
+        _lab = RunningLab.Over(new LabParts(AlgorithmIndex.Catalogue, options, _data, (tokenFile, token), Logger.None));
+        await _lab.Parts.StartCluster(_ => { }, new(), CancellationToken.None);
         _console = ConsolePort.Take(0);
         await _console.Open(_lab, token, () => { });
         _client = new PbmClient(new PbmAddress("127.0.0.1", _console.Port), () => token);
@@ -62,7 +63,7 @@ public sealed class LeaderLab : IAsyncLifetime
         using var tick = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
         while (true)
         {
-            if (await _lab.Leader("raft", limit.Token) is { } leader && leader.Node != node)
+            if (await _lab.Parts.Survey.Leader("raft", limit.Token) is { } leader && leader.Node != node)
             {
                 return leader.Node;
             }

@@ -1,6 +1,6 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Exhibits;
 using Npgsql;
 
 namespace ActorLab.Specs.Processes;

@@ -1,4 +1,4 @@
-using ActorLab.Lab;
+using ActorLab.Cluster;
 
 namespace ActorLab.Specs.Processes;
 

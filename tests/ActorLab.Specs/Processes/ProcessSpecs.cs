@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text.Json;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Lab;
 
 namespace ActorLab.Specs.Processes;

@@ -3,7 +3,7 @@ using System.Text;
 using ActorLab.Algorithms.Raft;
 using ActorLab.Checking;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Specs.Processes;
 

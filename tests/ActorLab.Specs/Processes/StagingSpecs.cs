@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Lab;
 
 namespace ActorLab.Specs.Processes;

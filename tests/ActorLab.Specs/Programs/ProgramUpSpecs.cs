@@ -101,7 +101,7 @@ public sealed class ProgramUpSpecs : IDisposable
     {
         await page.Press("Start load");
         await page.Shows(".operations li", "broadcast message=100001");
-        await page.Shows("run-verdict.notJudged", "Final reads are missing");
+        await page.Shows("run-verdict.undecided", "Final reads are missing");
         await page.Press("Stop load");
         await page.Did("live load broadcast 0");
         Assert.Matches("Nothing Invented.* holds", await lab.Succeeds("live verdict"));

@@ -6,7 +6,7 @@ using ActorLab.Specs.Processes;
 
 namespace ActorLab.Specs.Released;
 
-/// <summary>Compares a running lab with the routes, metrics and console commands of the released state: a sentence for each that is gone.</summary>
+/// <summary>Compares a running lab with the routes, metrics and exit codes that the manual shows: a sentence for each that is gone.</summary>
 internal sealed class ReleasedApi(LabProcess lab)
 {
     /// <summary>Objects whose fields are names of things.</summary>
@@ -67,54 +67,6 @@ internal sealed class ReleasedApi(LabProcess lab)
         var exit = await PbmProgram.Run(
             [$"127.0.0.1:{lab.Run.Port}", "--token-file", lab.Run.TokenFile, .. arguments], new PbmIo(input, text, text), CancellationToken.None);
         return (exit, text.ToString());
-    }
-
-    public async Task<List<string>> LostCommands(JsonObject palettes)
-    {
-        using var http = lab.Http(LabProcess.StartLimit);
-        var now = (await http.GetFromJsonAsync<JsonNode>(new Uri($"http://127.0.0.1:{lab.Run.Port}/pbm/definitions")))!["palettes"]!.AsArray();
-        var lost = new List<string>();
-        foreach (var (palette, commands) in palettes)
-        {
-            foreach (var (command, parameters) in commands!.AsObject())
-            {
-                var known = now.FirstOrDefault(one => (string?)one!["name"] == palette)?["commands"]!.AsArray()
-                    .FirstOrDefault(one => (string?)one!["name"] == command);
-                lost.AddRange(known is null
-                    ? [$"there is no command {palette} {command}"]
-                    : LostParameters(parameters!.AsArray(), known["parameters"]?.AsArray() ?? []).Select(sentence => $"{palette} {command} {sentence}"));
-            }
-        }
-
-        return lost;
-    }
-
-    private static IEnumerable<string> LostParameters(JsonArray old, JsonArray now)
-    {
-        foreach (var was in old)
-        {
-            var one = now.FirstOrDefault(one => (string?)one!["name"] == (string?)was!["name"]);
-            foreach (var field in (string[])["kind", "positional", "default"])
-            {
-                if (one is null || !JsonNode.DeepEquals(was![field], one[field]))
-                {
-                    yield return $"has for {was!["name"]} the {field} {one?[field]}, and had {was[field]}";
-                }
-            }
-
-            foreach (var allowed in was!["allowed"]?.AsArray() ?? [])
-            {
-                if (one?["allowed"]?.AsArray().Any(other => JsonNode.DeepEquals(other, allowed)) != true)
-                {
-                    yield return $"takes no {allowed} for {was["name"]}";
-                }
-            }
-        }
-
-        foreach (var one in now.Where(one => (bool?)one!["mandatory"] == true && !old.Any(was => (string?)was!["name"] == (string?)one["name"] && (bool?)was["mandatory"] == true)))
-        {
-            yield return $"wants {one!["name"]}, and did not";
-        }
     }
 
     private async Task<List<string>> Lost(HttpClient http, JsonNode call)

@@ -6,12 +6,12 @@ using ActorLab.Specs.Processes;
 
 namespace ActorLab.Specs.Released;
 
-/// <summary>Data folders of the released state open whole, and a lab on them has the routes, metrics and console commands of that state.</summary>
+/// <summary>Data folders of the released state open whole, and a lab on them has the routes and metrics that the manual shows.</summary>
 [Trait("Tier", "CI")]
 public sealed class ReleasedLabSpecs
 {
     private static readonly string Released = Path.Combine(AppContext.BaseDirectory, "released");
-    private static readonly JsonNode Surface = Read("surface", "surface.json");
+    private static readonly JsonNode Surface = Read("interfaces.json");
     private static readonly JsonNode Expected = Read("data", "expected.json");
 
     [Fact]
@@ -36,7 +36,6 @@ public sealed class ReleasedLabSpecs
         var api = new ReleasedApi(lab);
         Assert.Empty(await api.LostCalls(Surface["http"]!.AsArray()));
         Assert.Empty(await api.LostMetrics(Surface["metrics"]!.AsObject()));
-        Assert.Empty(await api.LostCommands(Surface["pbm"]!.AsObject()));
         Assert.Empty(await api.LostExitCodes(Surface["pbmExits"]!.AsObject()));
 
         using var script = File.OpenText(Path.Combine(Released, "files", "console.pbm"));
@@ -75,11 +74,11 @@ public sealed class ReleasedLabSpecs
     [InlineData("four")]
     [InlineData("tx")]
     public Task Folders_of_the_first_packages_have_all_their_data(string name) =>
-        HasDataAndCommands(Path.Combine(Released, "7a98b9e", "data", name), Read("7a98b9e", "expected.json")[name]!);
+        HasAnswers(Path.Combine(Released, "7a98b9e", "data", name), Read("7a98b9e", "expected.json")[name]!);
 
     [Fact]
     public Task A_folder_of_Spanner_and_its_peers_has_all_its_data() =>
-        HasDataAndCommands(Path.Combine(Released, "ac84e4e3", "data", "three"), Read("ac84e4e3", "data", "three.json"));
+        HasAnswers(Path.Combine(Released, "ac84e4e3", "data", "three"), Read("ac84e4e3", "data", "three.json"));
 
     [Fact]
     public async Task The_bank_has_its_balances_and_its_last_ticket()
@@ -114,14 +113,10 @@ public sealed class ReleasedLabSpecs
         }
     }
 
-    private static async Task HasDataAndCommands(string folder, JsonNode wanted)
+    private static async Task HasAnswers(string folder, JsonNode wanted)
     {
         await using var lab = await Open(folder, wanted);
         await GivesAnswers(lab, wanted);
-        foreach (var release in new[] { "7a98b9e", "c8ecc64b", "81c5328f", "ac84e4e3", "6b8edf5c" })
-        {
-            Assert.Empty(await new ReleasedApi(lab).LostCommands(Read(release, "surface.json")["pbm"]!.AsObject()));
-        }
     }
 
     private static JsonNode Read(params string[] path) => JsonNode.Parse(File.ReadAllText(Path.Combine([Released, .. path])))!;

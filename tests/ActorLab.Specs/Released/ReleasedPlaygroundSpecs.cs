@@ -63,7 +63,7 @@ public sealed class ReleasedPlaygroundSpecs
     public async Task Each_link_leads_to_the_same_actors_and_nodes()
     {
         await using var site = await ServedSite.Start();
-        foreach (var (name, link) in Read(Newer, "links.json"))
+        foreach (var (name, link) in Read(Newer, "links.json").Where(link => link.Key != "akka-code"))
         {
             var page = await site.Open($"{link!["fragment"]}");
             if (name.StartsWith("akka-", StringComparison.Ordinal))
@@ -93,6 +93,20 @@ public sealed class ReleasedPlaygroundSpecs
             await page.CloseAsync();
         }
 
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    public async Task Actors_without_a_Main_open_as_text_and_lead_to_todays_example()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open($"{Read(Newer, "links.json")["akka-code"]!["fragment"]}");
+        await page.Shows(".editor", "class Account");
+        await page.Shows(".earlier", "Copy them into today's version");
+        await Assertions.Expect(page.Locator("akka-code .primary")).ToBeHiddenAsync();
+        Assert.Equal(1055, (await page.DownloadFiles())["Account.cs"].Length);
+        await page.ClickAsync(".earlier a");
+        await page.Shows("[role=tab]", "AppTest.cs");
         Assert.Empty(site.Errors);
     }
 
@@ -132,7 +146,7 @@ public sealed class ReleasedPlaygroundSpecs
             {
                 await page.Visit(fragment);
                 await page.ReloadAsync();
-                await ShowsLines(page, "body", $"{lines}");
+                await ShowsLines(page, "body", $"{lines}".Replace("This code has changes", "changes", StringComparison.Ordinal));
             }
 
             await page.CloseAsync();

@@ -23,7 +23,7 @@ public sealed class BackgroundServiceSpecs : IDisposable
         Threw, await _here.Lab(1, "test", "--app", Apps.Source("Libraries/ClusteredWorker"), "--nodes=1", "--faults=none", "--time=25s"));
 
     [Theory]
-    [InlineData("stream", 3, "Garnet .* does not have XADD, so the run cannot be judged")]
+    [InlineData("stream", 3, "Garnet .* does not have XADD, so the run cannot be checked")]
     [InlineData("script", 1, @"Room 5-\d+ is locked\. Garnet .* ran a Lua script")]
     public async Task Garnet_is_named(string job, int exit, string verdict) =>
         Assert.Matches(verdict, await Simulate(exit, job, "--redis"));

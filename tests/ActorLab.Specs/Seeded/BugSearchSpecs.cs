@@ -59,7 +59,7 @@ public sealed class BugSearchSpecs : IDisposable
             { "schedule": [{ "at": "00:00:01", "action": { "do": "deploy", "step": "roll", "node": "n2" } }] }
             """);
         Assert.Matches(
-            @"(?s)A Fresh Node Joins held.*deployment +\d+ of \d+ requests lost",
+            @"(?s)A Fresh Node Joins held.*deployment +[\d,]+ of [\d,]+ requests lost",
             await _here.Lab(0, "test", "--app", Apps.Example("shop.cs"), "--plan=plan.json", "--time=3s"));
     }
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Seeded;
 using ActorLab.Specs.Applications;
 

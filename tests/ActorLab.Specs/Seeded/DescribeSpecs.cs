@@ -1,4 +1,4 @@
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Specs.Seeded;
 
@@ -52,7 +52,7 @@ public sealed class DescribeSpecs : IDisposable
         Assert.DoesNotContain(
             "hunter2", output + await File.ReadAllTextAsync(Path.Combine(_here.Folder, "Notes.cs")), StringComparison.Ordinal);
         Assert.Matches(
-            "(?s)2 seeds: all hold.*No judge reads", await _here.Lab(0, "simulate", "--app", "Notes.cs", "--runs=2", "--threads=1"));
+            "(?s)2 runs: all hold.*No check reads", await _here.Lab(0, "simulate", "--app", "Notes.cs", "--runs=2", "--threads=1"));
         Assert.Contains("overwrites no file", await _here.Lab(2, "describe", "Notes"), StringComparison.Ordinal);
     }
 

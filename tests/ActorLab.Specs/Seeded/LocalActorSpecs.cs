@@ -21,7 +21,7 @@ public sealed class LocalActorSpecs : IDisposable
     [InlineData("FalseAlarms.Generic_message")]
     [Trait("Tier", "Weekly")]
     public async Task Ordinary_code_holds_and_repeats(string test, params string[] more) =>
-        Assert.Contains("2 seeds ran twice", await Simulate(0, test, ["--runs", "45", .. more]), StringComparison.Ordinal);
+        Assert.Contains("2 runs repeated", await Simulate(0, test, ["--runs", "45", .. more]), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("Wrong.Multicast", @"joins a multicast group through .* in Wrong.Multicast \(Wrong.cs, line \d+\)")]

@@ -29,7 +29,7 @@ public sealed class RealitySpecs : IDisposable
                 $"--env=REAL={observed}",
                 .. Variables.Select(one => $"--env={one.Name}={one.Value}"),
             ]);
-        Assert.Contains("20 seeds: all hold", output, StringComparison.Ordinal);
+        Assert.Contains("20 runs: all hold", output, StringComparison.Ordinal);
     }
 
     public void Dispose() => _here.Dispose();

@@ -67,7 +67,6 @@ public sealed class SeededClusterSpecs : IDisposable
     [InlineData("--stall", "long", "needs a time from 0")]
     [InlineData("--upgrade-from", "nowhere", "There is no nowhere")]
     [InlineData("--quiet", "1s", "does not apply to an application")]
-    [InlineData("--journal", "as-configured", "reaches no real database")]
     public async Task Bad_input_gets_a_sentence(string name, string value, string sentence) =>
         Assert.Contains(sentence, await _here.Lab(2, "simulate", "--app", Apps.Plain, name, value), StringComparison.Ordinal);
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
 using ActorLab.Agent;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Specs.Applications;
 
 namespace ActorLab.Specs.Seeded;

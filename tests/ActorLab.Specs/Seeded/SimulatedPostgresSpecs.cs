@@ -13,7 +13,7 @@ public sealed class SimulatedPostgresSpecs : IDisposable
 
     [PostgresFact]
     public async Task Four_short_storms_of_the_database_hold_and_repeat() => Assert.Matches(
-        "(?s)4 seeds: all hold.*1 seed ran twice, step for step",
+        "(?s)4 runs: all hold.*1 run repeated, step for step",
         await _here.Lab(0, ["simulate", .. BackOffice, "--runs=4", "--time=6s", "--faults=database=8s", "--threads=1"]));
 
     [PostgresFact]

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text;
 using ActorLab.Agent;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Specs.Applications;
 using ActorLab.Specs.Processes;
 

@@ -46,6 +46,13 @@ public sealed class VerdictSpecs : IDisposable
     public async Task A_program_whose_Asks_mostly_go_unanswered_is_undecided(string command, string way, string time) =>
         Assert.Matches(Unanswered, await _here.Lab(3, command, "--app", App, $"--arg={way}", "--faults=none", $"--time={time}"));
 
+    [Theory]
+    [Trait("Tier", "Weekly")]
+    [InlineData("simulate")]
+    [InlineData("test")]
+    public async Task A_namespace_that_begins_like_Akkas_does_not_hide_a_programs_Asks(string command) =>
+        Assert.Contains("Overlooked", await _here.Lab(3, command, "--app", App, "--arg=named-like-akka", "--faults=none", "--time=5s"));
+
     [Fact]
     [Trait("Tier", "Weekly")]
     public async Task A_few_timeouts_leave_a_program_green() =>
@@ -60,6 +67,33 @@ public sealed class VerdictSpecs : IDisposable
         Assert.True(booked.Success, $"{run["sentence"]}");
         Assert.Equal(booked.Groups[1].Value, $"{run["operations"]!["succeeded"]}");
         Assert.Equal(0, (int)run["operations"]!["failed"]!);
+    }
+
+    [Theory]
+    [Trait("Tier", "Weekly")]
+    [InlineData("simulate", "steps")]
+    [InlineData("simulate", "periodic")]
+    [InlineData("simulate", "receive-timeout")]
+    [InlineData("simulate", "scheduled-action")]
+    [InlineData("simulate", "await")]
+    [InlineData("simulate", "continue-with")]
+    [InlineData("simulate", "timer")]
+    [InlineData("simulate", "periodic-timer")]
+    [InlineData("test", "steps")]
+    [InlineData("test", "await")]
+    public async Task A_final_check_waits_for_the_programs_timers(string command, string timer)
+    {
+        var run = await Run(1, command, "LateTimer", $"--env=TIMER={timer}", "--faults=none", "--time=2s", "--rate=3", "--recovery=10s");
+        Assert.EndsWith("A payment is booked.", (string)run["sentence"]!, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task A_final_check_names_a_timer_beyond_its_limit_and_a_longer_recovery_waits_for_it()
+    {
+        string[] options = ["--env=TIMER=far", "--faults=none", "--time=2s", "--rate=3"];
+        Assert.Matches(@"\d+ s before a timer of Till\.", $"{await Run(0, "simulate", "LateTimer", options)}");
+        await Run(1, "simulate", "LateTimer", [.. options, "--recovery=200s"]);
     }
 
     [Fact]

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Specs.Processes;
 
 namespace ActorLab.Specs.Seeded;

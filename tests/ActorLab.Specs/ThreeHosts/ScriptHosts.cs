@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Applications;
 using ActorLab.Bank;
 using ActorLab.Cluster;
+using ActorLab.Inspection;
 using ActorLab.Specs.Applications;
 using ActorLab.Specs.Playground;
 using ActorLab.Specs.Processes;
@@ -90,7 +91,7 @@ internal static class ScriptHosts
         return outcome;
     }
 
-    private static IEnumerable<ActorLab.Applications.Decision> DecisionsIn(LabProcess lab)
+    private static IEnumerable<ActorLab.Inspection.Decision> DecisionsIn(LabProcess lab)
     {
         var namesByPort = lab.Run.Nodes.ToDictionary(node => $"{node.RemotingPort}", node => node.Name);
         return from node in namesByPort.Values

@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core.Entities;
-using ActorLab.Lab;
+using ActorLab.Exhibits;
 using ActorLab.Specs.Seeded;
 
 namespace ActorLab.Specs.Processes;

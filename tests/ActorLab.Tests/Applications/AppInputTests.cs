@@ -1,8 +1,10 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 using CsCheck;
 using Google.Protobuf;
 

@@ -1,6 +1,6 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Tests.Applications;
 

@@ -1,6 +1,6 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
 using ActorLab.Core;
+using ActorLab.Inspection;
 
 namespace ActorLab.Tests.Applications;
 

@@ -4,7 +4,7 @@ using ActorLab.Applications;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Applications;
 
@@ -24,11 +24,11 @@ public sealed class DescribedModelTests
     [InlineData("[1]", "[2]", false)]
     [InlineData("[2,1]", "[2]", false)]
     public void Replies_must_fit_one_order_in_real_time(string? first, string second, bool holds) =>
-        Assert.Equal(holds ? RunVerdict.Holds : RunVerdict.Broken, Judge(_model.Take, first, second).Verdict);
+        Assert.Equal(holds ? VerdictKind.Holds : VerdictKind.Violated, Judge(_model.Take, first, second).Verdict);
 
     [Fact]
     public void A_model_that_throws_decides_nothing() =>
-        Assert.Equal(RunVerdict.Undecided, Judge(_ => throw new CommandFailed("It threw."), "[1]", "[1,2]").Verdict);
+        Assert.Equal(VerdictKind.Undecided, Judge(_ => throw new CommandFailed("It threw."), "[1]", "[1,2]").Verdict);
 
     [Fact]
     public void Equal_states_get_one_number() =>

@@ -1,5 +1,7 @@
 using ActorLab.Applications;
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Tests.Architecture;
 using ActorLab.Tests.Released;
 using Xunit.Abstractions;
@@ -157,7 +159,7 @@ public sealed class GalleryTests(ITestOutputHelper output)
             Assert.True(++seed <= MaxSeeds, $"None of {MaxSeeds} seeds fails.");
             found = await pool.Do(new StormJob(seed, options), default);
         }
-        while (found.Record.Verdict != RunVerdict.Broken);
+        while (found.Record.Verdict != VerdictKind.Violated);
 
         var sameStrategy = options with { Schedules = new(options.Schedules.SchedulingOf(seed).Strategy) };
         var shrinker = new StormShrinker(found.Storm!, found.Record, Run, _ => { })

@@ -1,9 +1,10 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Seeded;
 using ActorLab.Tests.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Applications;
 

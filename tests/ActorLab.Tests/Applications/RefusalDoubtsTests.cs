@@ -1,8 +1,10 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Applications;
 
@@ -11,16 +13,16 @@ public sealed class RefusalDoubtsTests
 {
     [Theory]
     [InlineData("Set baskets", 20L, "localhost:1433", "Undecided")]
-    [InlineData("Set baskets", 20L, "localhost:4317", "Broken")]
+    [InlineData("Set baskets", 20L, "localhost:4317", "Violated")]
     [InlineData(Recovery.Name, 5L, "localhost:1433", "Undecided")]
     [InlineData(AppJudges.KeepRunning, 20L, "localhost:1433", "Undecided")]
     [InlineData(AppJudges.KeepRunning, 8L, "localhost:1433", "Undecided")]
-    [InlineData(AppJudges.KeepRunning, 5L, "localhost:1433", "Broken")]
-    [InlineData(SingleInstanceJudge.Name, 20L, "localhost:1433", "Broken")]
+    [InlineData(AppJudges.KeepRunning, 5L, "localhost:1433", "Violated")]
+    [InlineData(SingleInstanceJudge.Name, 20L, "localhost:1433", "Violated")]
     public void Only_what_a_refusal_may_have_caused_is_undecided(string judge, long at, string address, string verdict)
     {
         var history = new History([new(Address.Parse("n1/client"), 1, new PlainCall("add", "key", 1L), 7, 12, Outcome.Ok, null)]);
-        RunFinding failure = new(judge, Basis.Nodes, RunVerdict.Broken, "It failed.") { At = at };
+        RunFinding failure = new(judge, Basis.Nodes, VerdictKind.Violated, "It failed.") { At = at };
         AgentEvent refusal = new(10, AgentEventKind.Denied, address, nameof(Reach.Connection));
 
         var result = RefusalDoubts.Apply(new RunResult(0, history, [], 30, null, [failure]), [refusal]);

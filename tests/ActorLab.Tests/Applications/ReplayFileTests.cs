@@ -1,6 +1,6 @@
 using ActorLab.Applications;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Applications;
 

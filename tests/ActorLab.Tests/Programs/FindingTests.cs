@@ -1,8 +1,9 @@
 using System.Text;
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Programs;
+using ActorLab.Workbench;
 using static ActorLab.Tests.Programs.TestNodes;
 
 namespace ActorLab.Tests.Programs;
@@ -24,7 +25,7 @@ public sealed class FindingTests
 
         Assert.All([set.Result, log.Result], result =>
         {
-            Assert.Equal(isMaelstrom ? RunVerdict.Broken : RunVerdict.Undecided, result.Verdict);
+            Assert.Equal(isMaelstrom ? VerdictKind.Violated : VerdictKind.Undecided, result.Verdict);
             Assert.Matches("The final (read|poll) by n1/c3 had no answer, so .* could not be confirmed", result.Sentence);
         });
     }
@@ -38,7 +39,7 @@ public sealed class FindingTests
         var assign = new PlainCall("assign", Value: List(new Edn.Atom(key))) { IsFinal = rewinds };
         var played = Sent(Options("kafka"), 1).Add(1, 5, Poll, Polled(0)).Add(1, 6, assign, assign.Value).Add(1, 7, Poll, Polled(0));
 
-        Assert.Equal(isBroken ? RunVerdict.Broken : RunVerdict.Holds, played.Result.Verdict);
+        Assert.Equal(isBroken ? VerdictKind.Violated : VerdictKind.Holds, played.Result.Verdict);
     }
 
     [Theory]
@@ -96,7 +97,7 @@ public sealed class FindingTests
     public void The_report_of_a_node_that_exited_can_show_any_answer()
     {
         var history = Sent(Options("kafka"), 1).Add(1, 5, Poll, Polled(0)).Read(0, 6, 0b101).History;
-        var result = new RunResult(0, history, [], 0, null, [new(ProgramRunNodes.KeepRunning, Basis.Nodes, RunVerdict.Broken, "")]);
+        var result = new RunResult(0, history, [], 0, null, [new(ProgramRunNodes.KeepRunning, Basis.Nodes, VerdictKind.Violated, "")]);
         var record = TestRecord.Of(new TestRequest("kafka", new Dictionary<string, string>(), 1, default), "", 2, result);
 
         Assert.Null(Record.Exception(new TestPage(record, result, [], null).ToPage));

@@ -111,7 +111,7 @@ public sealed class MaelstromResultsTests : IDisposable
     {
         var played = await new Played(Options(workload)).Play(300, Correct(workload));
         var file = Path.Combine(_folder.FullName, "history.edn");
-        Assert.Equal(RunVerdict.Holds, played.Result.Verdict);
+        Assert.Equal(VerdictKind.Holds, played.Result.Verdict);
         await using (var writer = File.CreateText(file))
         {
             MaelstromResults.Of(played.Workload, played.Result, default).WriteHistoryEdn(writer);

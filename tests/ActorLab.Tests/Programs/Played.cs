@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Programs;
 
 namespace ActorLab.Tests.Programs;

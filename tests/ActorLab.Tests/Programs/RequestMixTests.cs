@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using ActorLab.Lab;
+using ActorLab.Checking;
 using ActorLab.Programs;
 using static ActorLab.Tests.Programs.TestNodes;
 
@@ -34,7 +34,7 @@ public sealed class RequestMixTests
         var played = await new Played(Options("kafka", nodes: 1, clients: 4) with { Rate = 100 }).Play(5_000, Serve);
         var ofType = requests.ToLookup(request => $"{request["type"]}");
 
-        Assert.Equal(RunVerdict.Holds, played.Result.Verdict);
+        Assert.Equal(VerdictKind.Holds, played.Result.Verdict);
         Assert.Equal("""{"type":"poll","offsets":{}}""", requests[0].ToJsonString());
         Assert.Contains(ofType["poll"].Skip(100), poll => poll["offsets"]!.AsObject().Count == 0);
         Assert.Contains(ofType["commit_offsets"].Take(100), commit => commit["offsets"]!.AsObject().Count > 1);

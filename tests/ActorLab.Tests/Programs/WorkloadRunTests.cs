@@ -1,5 +1,5 @@
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Programs;
 
 namespace ActorLab.Tests.Programs;
@@ -63,16 +63,16 @@ public sealed class WorkloadRunTests : IDisposable
                 continue;
             }
 
-            var broken = result.Findings.Where(one => one.Verdict == RunVerdict.Broken).Select(one => one.Name);
+            var broken = result.Findings.Where(one => one.Verdict == VerdictKind.Violated).Select(one => one.Name);
             Assert.True(
-                string.Join(", ", broken) == finding && (finding != "" || result.Verdict == RunVerdict.Holds),
+                string.Join(", ", broken) == finding && (finding != "" || result.Verdict == VerdictKind.Holds),
                 $"{name} {variant}: expected \"{finding}\", but: {result.Sentence}");
             Assert.True(finding is "" || !result.Failure!.Evidence!.Verdict.Proof.IsEmpty, $"{name} {variant} has no proof.");
 
             // Without the stricter judges, exactly those runs pass that Maelstrom would let pass.
             var lenient = ProgramWorkloads.Of(options with { IsStrict = false }).Judges.Select(judge => judge(result.History, default));
             Assert.Equal(
-                finding is "" || finding.EndsWith(Beyond, StringComparison.Ordinal), lenient.All(one => one.Verdict == RunVerdict.Holds));
+                finding is "" || finding.EndsWith(Beyond, StringComparison.Ordinal), lenient.All(one => one.Verdict == VerdictKind.Holds));
             return;
         }
     }

@@ -1,7 +1,6 @@
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Programs;
 using CsCheck;
 using static ActorLab.Tests.Programs.TestNodes;
@@ -105,7 +104,7 @@ public sealed class WorkloadTests
         var (result, text) = (played.Result, new StringWriter());
         var results = MaelstromResults.Of(played.Workload, result, default);
         results.WriteHistoryEdn(text);
-        Assert.Equal(RunVerdict.Broken, result.Verdict);
+        Assert.Equal(VerdictKind.Violated, result.Verdict);
         Assert.DoesNotContain('\e', results.ToEdn() + text);
     }
 
@@ -132,7 +131,7 @@ public sealed class WorkloadTests
     public async Task A_kind_that_never_succeeds_breaks_the_run_once()
     {
         var played = await new Played(Options("broadcast")).Play(20, request => $"{{\"type\":\"{request["type"]}_ok\"}}");
-        var broken = Assert.Single(played.Result.Findings, one => one.Verdict == RunVerdict.Broken);
+        var broken = Assert.Single(played.Result.Findings, one => one.Verdict == VerdictKind.Violated);
         Assert.Equal(ProgramJudges.Stats, broken.Name);
         Assert.Contains("\"messages\" is missing", broken.Sentence);
     }
@@ -173,7 +172,7 @@ public sealed class WorkloadTests
         }
 
         Assert.Equal(finding, played.Result.Failure?.Name);
-        Assert.Equal(finding is null ? RunVerdict.Holds : RunVerdict.Broken, played.Result.Verdict);
+        Assert.Equal(finding is null ? VerdictKind.Holds : VerdictKind.Violated, played.Result.Verdict);
     }
 
     [Fact]
@@ -188,7 +187,7 @@ public sealed class WorkloadTests
             new PackedSet([(ulong)step.Item2], [], null)));
         var lists = reads.Select(read => read with { Reply = ((PackedSet)read.Reply!).ToList() });
         var (packed, listed) = (Judge(reads), Judge(lists));
-        Assert.Equal((listed.Standing, listed.At), (packed.Standing, packed.At));
+        Assert.Equal((listed.Kind, listed.At), (packed.Kind, packed.At));
         Assert.Equal(listed.Figures, packed.Figures);
 
         HistoryVerdict Judge(IEnumerable<HistoryOperation> some) => PlainJudges.Named("set").Explain(new([.. adds, .. some]));

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Tests.Released;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Seeded;
 using Reality;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Seeded;
 using Mono.Cecil;
 

@@ -25,8 +25,8 @@ public static class RaceScenario
         [
             Share,
             new("confirmations", "blocks that the seller waits for", 2, 0, 100),
-            new("blocks", "the attacker gives up after this many blocks; 0 for 10, or for 5000 with a claim", 0, 0, Attack.LongestRace),
-            new("within", "claims that the odds are within this many percentage points of the formula; 0 for no claim", 0, 0, 50),
+            new("blocks", "the attacker gives up after this many blocks; 0 for 10, or for 5000 with a check", 0, 0, Attack.LongestRace),
+            new("within", "check that the odds are within this many percentage points of the formula; 0 for no check", 0, 0, 50),
         ],
         given => DoubleSpendWith(given, setup => new Miner(setup)))
     {
@@ -39,8 +39,8 @@ public static class RaceScenario
         [
             Share,
             new("gamma", "the percentage of the honest power that follows the pool in a tie", 50, 0, 100),
-            new("blocks", "the length of a race; 0 for 5, or for 200 with a claim", 0, 0, Attack.LongestRace),
-            ScenarioParameter.Switch("pays", "claims that the pool earns at least its share"),
+            new("blocks", "the length of a race; 0 for 5, or for 200 with a check", 0, 0, Attack.LongestRace),
+            ScenarioParameter.Switch("pays", "check that the pool earns at least its share"),
         ],
         SelfishWith)
     {

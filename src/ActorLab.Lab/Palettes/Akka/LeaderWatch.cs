@@ -1,5 +1,6 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Workbench;
 
@@ -102,7 +103,7 @@ internal sealed class LeaderWatch(Supervisor supervisor, NodeSurvey survey, Scen
         survey.KnownLeaders.IsChangeExpected(scenario) ? null
         : faults.Current is { Cuts.IsEmpty: true, Links.IsEmpty: true, Messages.IsEmpty: true }
             ? Guess(node, supervisor.Record.All, TraceRing.Now)
-        : $"{node} was not heard in time; cuts or link rules are in force (fault show)";
+        : $"{node} was not heard in time; partitions or link rules are in force (fault show)";
 
     private sealed record Tenure(LeaderInTerm Leader, long? Run, int Starts, string? Cause = null);
 }

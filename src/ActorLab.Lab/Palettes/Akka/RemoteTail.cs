@@ -1,4 +1,5 @@
 using ActorLab.Agent;
+using ActorLab.Applications;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;

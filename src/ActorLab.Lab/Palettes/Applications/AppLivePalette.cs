@@ -1,5 +1,6 @@
 using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Inspection;
 
 namespace ActorLab.Lab;
 

@@ -1,5 +1,6 @@
 using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Workbench;
 using Serilog;

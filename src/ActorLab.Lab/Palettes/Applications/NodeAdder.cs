@@ -1,6 +1,8 @@
 using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -23,7 +25,7 @@ internal sealed class NodeAdder(
 
         if (!faults.Current.Cuts.IsEmpty)
         {
-            c.Line($"The present cuts do not name {node}, so it reaches every node.", Tone.Warn);
+            c.Line($"The present partition does not name {node}, so it reaches every node.", Tone.Warn);
         }
 
         await starter.Start(c, node, supervisor.Start).ConfigureAwait(false);

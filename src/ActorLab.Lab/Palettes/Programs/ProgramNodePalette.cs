@@ -1,4 +1,5 @@
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Workbench;
 using Serilog;
 

@@ -1,6 +1,9 @@
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -16,7 +19,7 @@ internal sealed class BreakCommand(
     /// <summary>Starts one with empty disks, and provokes it until a property breaks. It keeps running afterwards.</summary>
     public async Task Break(string name, CommandContext c, CancellationToken stopped)
     {
-        var (_, recipe, scenario) = LiveMutants.All.First(one => one.Name == name);
+        var (_, recipe, scenario) = LiveMutants.All.First(one => one.Name == name || Aliases.FullName(one.Name) == name);
         if (survey.Ids.Count < MinNodes || survey.Running.Count < survey.Ids.Count)
         {
             throw new CommandFailed(
@@ -52,7 +55,8 @@ internal sealed class BreakCommand(
             {
                 board.RequireRunning(plan.Name);
                 await live.Judge.CatchUp(plan.Name).WaitAsync(stopped).ConfigureAwait(false);
-                if (live.Judge.Find(plan)?.Verdicts(0, null).FirstOrDefault(verdict => verdict.Verdict == RunVerdict.Broken) is { } broken)
+                if (live.Judge.Find(plan)?.Verdicts(0, null)
+                    .FirstOrDefault(verdict => verdict.Verdict == VerdictKind.Violated) is { } broken)
                 {
                     return broken;
                 }

@@ -1,5 +1,7 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
@@ -15,7 +17,7 @@ internal sealed class RoleLivePalette(LiveLab live, NodeSurvey survey, ScenarioB
         Load("raft", (scenario, rate) => Live.Loads.Set(PlanOf(scenario), rate, forms.PaletteOf)),
         new Command("break", "Starts a mutant alongside the running scenarios, and provokes it until a property breaks.")
         {
-            Parameters = [Parameter.Choice("mutant", "which", [.. LiveMutants.All.Select(one => one.Name)])],
+            Parameters = [Parameter.Choice("mutant", "which", [.. MutantNames.Select(Aliases.FullName).Union(MutantNames)])],
             Example = $"live break {LiveMutants.All.FirstOrDefault().Name}",
             GoesOn = "The load has ended, but the mutant keeps running: scenario list shows its name, and scenario stop ends it.",
             Handler = Handlers.OrFailed((c, stopped) => mutants.Break(c.Text("mutant"), c, stopped)),
@@ -23,6 +25,8 @@ internal sealed class RoleLivePalette(LiveLab live, NodeSurvey survey, ScenarioB
         Plan,
         Actor,
     ]);
+
+    private static IEnumerable<string> MutantNames => LiveMutants.All.Select(one => one.Name);
 
     private ScenarioPlan PlanOf(string name) => board.PlanOf(board.Runs(name) ? name : Aliases.Scenario(name));
 
@@ -37,7 +41,7 @@ internal sealed class RoleLivePalette(LiveLab live, NodeSurvey survey, ScenarioB
         var verdicts = Live.Verdicts(plan, asked, gap) ?? [];
         if (verdicts.Count == 0)
         {
-            throw new CommandFailed($"{plan.Name} has no properties that can be judged on a cluster.");
+            throw new CommandFailed($"{plan.Name} has no properties that can be checked on a cluster.");
         }
 
         Show(c, verdicts);

@@ -1,6 +1,8 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Serilog;
 
 namespace ActorLab.Lab;
@@ -76,10 +78,10 @@ internal sealed class ScenarioPalette(NodeSurvey survey, NodeClient client, Scen
             names.Select(name => board.Current.Scenarios.FirstOrDefault(plan => plan.Name == name) is { } plan
                 ? new Cell[]
                 {
-                    Cell.Strong(name), Cell.Good("runs"), ScenarioBoard.Text(plan.Parameters), plan.Run,
+                    Cell.Strong(Aliases.FullName(name)), Cell.Good("runs"), ScenarioBoard.Text(plan.Parameters), plan.Run,
                     leaders.FirstOrDefault(known => known.Scenario == name).Leader?.Node,
                 }
-                : [Cell.Strong(name), Cell.Dim("does not run"), "", "", ""]));
+                : [Cell.Strong(Aliases.FullName(name)), Cell.Dim("does not run"), "", "", ""]));
         c.Line("The scenarios of lab check --list also run, without commands of their own. If the name is taken above, write check:NAME.", Tone.Dim);
     }
 

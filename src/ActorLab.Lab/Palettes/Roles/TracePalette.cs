@@ -1,6 +1,7 @@
 using System.Text.Json;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 
 namespace ActorLab.Lab;

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 using ActorLab.Agent;
 using ActorLab.Cluster;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 using Akka.Actor;
 using Akka.Configuration;
 using Microsoft.Data.Sqlite;

@@ -12,7 +12,7 @@ namespace ActorLab.Agent;
 /// starts. Only the rows of <see cref="Inspected"/> are optional. The others for a user's program are the same in 1.5.30 and in the newest
 /// tested version.
 /// </summary>
-internal static class AkkaInternals
+public static class AkkaInternals
 {
     /// <summary>The name of the one child of a shard that is not an entity. It is not a member, so it cannot be looked up.</summary>
     public const string RememberedEntitiesActor = "RememberEntitiesStore";

@@ -8,7 +8,7 @@ namespace ActorLab.Agent;
 
 /// <summary>The parts of the lab that rely on private members of Akka.NET.</summary>
 [Flags]
-internal enum AkkaUse
+public enum AkkaUse
 {
     /// <summary>The agent, in real and in simulated processes.</summary>
     Agent = 1,
@@ -33,7 +33,7 @@ internal enum AkkaUse
 /// <param name="type">The full name of that type, without the assembly's name in front.</param>
 /// <param name="name">The name of the member; null if the row is the type itself.</param>
 /// <param name="shape">The type of a field or property, or those of a method's parameters, such as <c>String,Int32</c>.</param>
-internal sealed class AkkaMember(AkkaUse use, string assembly, string type, string? name = null, string shape = "")
+public sealed class AkkaMember(AkkaUse use, string assembly, string type, string? name = null, string shape = "")
 {
     private const BindingFlags Any = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
 

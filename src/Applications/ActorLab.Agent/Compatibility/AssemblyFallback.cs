@@ -5,7 +5,7 @@ using System.Runtime.Loader;
 namespace ActorLab.Agent;
 
 /// <summary>Supplies assemblies that the program lacks. .NET asks it last, so the program's own always win.</summary>
-internal static class AssemblyFallback
+public static class AssemblyFallback
 {
     private static readonly HashSet<string> Own =
     [

@@ -15,6 +15,8 @@ internal static class Inspected
     private const string Sharding = "Akka.Cluster.Sharding";
     private const string Tools = "Akka.Cluster.Tools";
     private const string Streams = "Akka.Streams";
+    private const string Scheduler = "Actor.HashedWheelTimerScheduler";
+    private const string Timer = Scheduler + "+SchedulerRegistration";
     private const string Fusing = "Implementation.Fusing";
     private const string Resolver = "SBR.SplitBrainResolverBase";
     private const string ResolverChanges = Resolver + "+ReachabilityChangedStats";
@@ -27,6 +29,19 @@ internal static class Inspected
     public static readonly AkkaMember IsRecovering = Row("Akka.Persistence", "Eventsourced", "IsRecovering", "Boolean");
     public static readonly AkkaMember LastEvent = Row("Akka.Persistence", "Eventsourced", "LastSequenceNr", "Int64");
     public static readonly AkkaMember JournalBreaker = Row("Akka.Persistence", "Journal.AsyncWriteJournal", "_breaker", "CircuitBreaker");
+
+    // Timers.
+    public static readonly AkkaMember Wheel = Row("Akka", Scheduler, "_wheel", "Bucket[]");
+    public static readonly AkkaMember WheelStart = Row("Akka", Scheduler, "_startTime", "Int64");
+    public static readonly AkkaMember FirstTimer = Row("Akka", $"{Scheduler}+Bucket", "_head", "SchedulerRegistration");
+    public static readonly AkkaMember NextTimer = Row("Akka", Timer, "Next", "SchedulerRegistration");
+    public static readonly AkkaMember TimerAction = Row("Akka", Timer, "Action", "IRunnable");
+    public static readonly AkkaMember TimerDeadline = Row("Akka", Timer, "Deadline", "Int64");
+    public static readonly AkkaMember TimerRepeats = Row("Akka", Timer, "Repeat", "Boolean");
+    public static readonly AkkaMember TimerIsCancelled = Row("Akka", Timer, "Cancelled", "Boolean");
+    public static readonly AkkaMember TimerReceiver = Row("Akka", $"{Scheduler}+ScheduledTell", "_receiver", "ICanTell");
+    public static readonly AkkaMember TimerMessage = Row("Akka", $"{Scheduler}+ScheduledTell", "_message", "Object");
+    public static readonly AkkaMember RunnableAction = Row("Akka", "Dispatch.ActionRunnable", "_action", "Action");
 
     // The record of messages.
     public static readonly AkkaMember InternalStash = Row("Akka.Persistence", "Eventsourced", "_internalStash", "IStash");

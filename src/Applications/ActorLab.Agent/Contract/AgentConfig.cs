@@ -1,7 +1,7 @@
 namespace ActorLab.Agent;
 
 /// <summary>All that the lab tells the agent of one process, in a file.</summary>
-internal sealed record AgentConfig
+public sealed record AgentConfig
 {
     /// <summary>The environment variable with the file's path.</summary>
     public const string Variable = "ACTORLAB_AGENT";
@@ -107,7 +107,7 @@ internal sealed record AgentConfig
 /// <param name="Deaf">The nodes that this one does not hear.</param>
 /// <param name="Rules">For what this node sends.</param>
 /// <param name="Journal">Null for a healthy one.</param>
-internal sealed record AgentFaults(long Version, string[] Mute, string[] Deaf, PacketRule[] Rules, JournalFault? Journal)
+public sealed record AgentFaults(long Version, string[] Mute, string[] Deaf, PacketRule[] Rules, JournalFault? Journal)
 {
     public TimeSpan SnapshotDelay { get; init; }
 
@@ -117,17 +117,17 @@ internal sealed record AgentFaults(long Version, string[] Mute, string[] Deaf, P
 }
 
 /// <summary>Delays or drops a share of the packets to one node.</summary>
-internal sealed record PacketRule(string Id, string To, double Probability, long? Limit, bool Drops, TimeSpan Delay, TimeSpan Jitter);
+public sealed record PacketRule(string Id, string To, double Probability, long? Limit, bool Drops, TimeSpan Delay, TimeSpan Jitter);
 
 /// <param name="Delay">How much later writes are acknowledged.</param>
 /// <param name="Fails">Whether writes and recoveries fail.</param>
 /// <param name="Kill">Where the next write ends the process.</param>
-internal sealed record JournalFault(TimeSpan Delay, bool Fails, KillPoint Kill)
+public sealed record JournalFault(TimeSpan Delay, bool Fails, KillPoint Kill)
 {
     public bool Rejects { get; init; }
 }
 
-internal enum KillPoint
+public enum KillPoint
 {
     None,
     BeforeWrite,

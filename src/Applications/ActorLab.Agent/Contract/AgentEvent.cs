@@ -2,7 +2,7 @@ using System.Text;
 
 namespace ActorLab.Agent;
 
-internal enum AgentEventKind
+public enum AgentEventKind
 {
     /// <summary>The program cannot be a node. The text says why, and what to do.</summary>
     Refusal,
@@ -76,7 +76,7 @@ internal enum AgentEventKind
 }
 
 /// <summary>The ways in which a program reaches outside the lab.</summary>
-internal enum Reach
+public enum Reach
 {
     Connection,
     FileChange,
@@ -90,7 +90,7 @@ internal enum Reach
 /// <param name="Kind">What happened.</param>
 /// <param name="Subject">To whom.</param>
 /// <param name="Text">The rest.</param>
-internal sealed record AgentEvent(long At, AgentEventKind Kind, string Subject, string Text)
+public sealed record AgentEvent(long At, AgentEventKind Kind, string Subject, string Text)
 {
     /// <summary>Stands before the JSON.</summary>
     public const string Mark = "\u001eactorlab ";

@@ -5,7 +5,7 @@ using System.Text.Json.Serialization.Metadata;
 namespace ActorLab.Agent;
 
 /// <summary>The JSON between lab and agent.</summary>
-internal static class AgentJson
+public static class AgentJson
 {
     /// <summary>With a resolver of its own, because a program may have switched the default one off.</summary>
     public static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)

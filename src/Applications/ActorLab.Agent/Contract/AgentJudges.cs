@@ -1,7 +1,7 @@
 namespace ActorLab.Agent;
 
 /// <summary>The names of the judges whose evidence an agent finds by itself.</summary>
-internal static class AgentJudges
+public static class AgentJudges
 {
     public const string AkkasActors = "Akka's Actors Keep Running";
     public const string Serialization = "Serialization";

@@ -5,7 +5,7 @@ namespace ActorLab.Agent;
 
 /// <summary>What an application on processes may reach outside the lab.</summary>
 /// <param name="entries">Each is a full path, a host, a host with a port, or the abstract name of a Unix socket after an <c>@</c>.</param>
-internal sealed class Allowance(IReadOnlyList<string> entries)
+public sealed class Allowance(IReadOnlyList<string> entries)
 {
     public const string Switch = "--allow";
 

@@ -3,7 +3,7 @@ namespace ActorLab.Agent;
 /// <summary>What a node's settings mean for the known gaps of Akka. The text of <see cref="AgentEventKind.Settings"/>.</summary>
 /// <param name="Resolver">Every setting that decides when and how its resolver acts. Two nodes decide alike if these are equal.</param>
 /// <param name="StableAfter">How long its resolver waits, which is also the time that a downed node has to stop.</param>
-internal sealed record ClusterSettingsReport(string Resolver, TimeSpan StableAfter)
+public sealed record ClusterSettingsReport(string Resolver, TimeSpan StableAfter)
 {
     /// <summary>How long its cluster takes to give up on a node, or else the removal margin if that is longer.</summary>
     public TimeSpan LongestWait { get; init; }

@@ -3,7 +3,7 @@ namespace ActorLab.Agent;
 /// <summary>A route or a message that an agent has found in its program, with made-up arguments.</summary>
 /// <param name="Name">Such as <c>POST /baskets/{id}</c> or <c>Add to Basket</c>.</param>
 /// <param name="Shape">The body of a route, or the parameters of a message; empty if it has none.</param>
-internal sealed record Guess(string Name, string Shape)
+public sealed record Guess(string Name, string Shape)
 {
     /// <summary>Arguments are made of a key from 1 to this. With a prime, each node of a usual cluster uses every key.</summary>
     public const int Keys = 7;
@@ -39,10 +39,10 @@ internal sealed record Guess(string Name, string Shape)
 /// <summary>Asks an agent for its guesses.</summary>
 /// <param name="Assemblies">The program's own projects.</param>
 /// <param name="Handled">The messages that each actor class handles. All types have their full names.</param>
-internal sealed record GuessOrder(string[] Assemblies, Dictionary<string, string[]> Handled);
+public sealed record GuessOrder(string[] Assemblies, Dictionary<string, string[]> Handled);
 
 /// <summary>Asks an agent to send one of its guesses.</summary>
-internal sealed record TrialOrder(string Name, int Key, TimeSpan Limit)
+public sealed record TrialOrder(string Name, int Key, TimeSpan Limit)
 {
     public const string NoAnswer = "it got no answer";
 

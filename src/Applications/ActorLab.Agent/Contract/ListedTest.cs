@@ -5,7 +5,7 @@ namespace ActorLab.Agent;
 /// <param name="FullName">What <c>dotnet test --filter</c> calls its <c>FullyQualifiedName</c>.</param>
 /// <param name="DisplayName">What its framework shows.</param>
 /// <param name="Traits">Its traits, categories and properties, each as a name and a value.</param>
-internal sealed record ListedTest(string Class, string FullName, string DisplayName, KeyValuePair<string, string>[] Traits)
+public sealed record ListedTest(string Class, string FullName, string DisplayName, KeyValuePair<string, string>[] Traits)
 {
     /// <summary>Unique in its project.</summary>
     public string Name { get; init; } = "";

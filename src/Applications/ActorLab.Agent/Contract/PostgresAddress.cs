@@ -3,7 +3,7 @@ using System.Data.Common;
 namespace ActorLab.Agent;
 
 /// <summary>The part of a connection string that leads to the lab's own PostgreSQL.</summary>
-internal static class PostgresAddress
+public static class PostgresAddress
 {
     /// <summary>The environment variable that has it, in every process that can reach that server.</summary>
     public const string Variable = "ACTORLAB_DATABASE";

@@ -6,7 +6,7 @@ namespace ActorLab.Agent;
 /// What only the agent knows, and what the lab needs to decide a connection: the names that the program has looked up, and where its own
 /// stores are. It is a file, because the lab must have a note before the connection that follows it, and an event could come later.
 /// </summary>
-internal sealed class ReachNotes(string file)
+public sealed class ReachNotes(string file)
 {
     private const string Store = "store";
     private const int MaxNotes = 1_000;

@@ -1,7 +1,7 @@
 namespace ActorLab.Agent;
 
 /// <summary>Where the private Redis of a simulated run listens.</summary>
-internal static class RedisAddress
+public static class RedisAddress
 {
     public const string Host = "redis.lab";
     public const int Port = 6379, TlsPort = 6380;
@@ -12,7 +12,7 @@ internal static class RedisAddress
 }
 
 /// <summary>Whether an application gets the private Redis, and what storms may do to it.</summary>
-internal enum RedisUse
+public enum RedisUse
 {
     None,
     Replicated,

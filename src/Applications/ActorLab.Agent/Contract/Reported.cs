@@ -5,7 +5,7 @@ namespace ActorLab.Agent;
 #endif
 
 /// <summary>How a node names actors and times when it reports them to the lab.</summary>
-internal static class Reported
+public static class Reported
 {
     /// <summary>How the name of a sharded entity begins.</summary>
     public const string Entity = "entity ";

@@ -4,7 +4,7 @@ namespace ActorLab.Agent;
 /// Each place in a cluster, such as <c>n2</c>, has two hosts with addresses of their own: <c>n2</c> and the spare <c>n2b</c>. A deployment
 /// replaces one with the other. Clients and faults name the place.
 /// </summary>
-internal static class Twins
+public static class Twins
 {
     private const char Mark = 'b';
 

@@ -4,7 +4,7 @@ namespace ActorLab.Agent;
 /// <param name="Type">The description's full type name.</param>
 /// <param name="Programs">What runs on the nodes, in the order of the nodes.</param>
 /// <param name="Workloads">What clients ask.</param>
-internal sealed record AppManifest(string Type, ProgramManifest[] Programs, WorkloadManifest[] Workloads)
+public sealed record AppManifest(string Type, ProgramManifest[] Programs, WorkloadManifest[] Workloads)
 {
     /// <summary>The environment variable that makes the agent print a manifest. It holds the type's name, or <c>*</c>.</summary>
     public const string Variable = "ACTORLAB_DESCRIBE";
@@ -26,7 +26,7 @@ internal sealed record AppManifest(string Type, ProgramManifest[] Programs, Work
 }
 
 /// <summary>What a description asks for beside its workloads.</summary>
-internal sealed record AppDemands
+public sealed record AppDemands
 {
     /// <summary>The workload of an <see cref="OperationOrder"/> for a set-up or a scenario. Its value is the number of the code.</summary>
     public const string Step = " step";
@@ -46,7 +46,7 @@ internal sealed record AppDemands
     public TimeSpan? MaxAway { get; init; }
 }
 
-internal sealed record ProgramManifest(string Path, int Count, string[] Roles, string[] Arguments, Dictionary<string, string> Environment)
+public sealed record ProgramManifest(string Path, int Count, string[] Roles, string[] Arguments, Dictionary<string, string> Environment)
 {
     public bool HasClients { get; init; } = true;
 
@@ -54,7 +54,7 @@ internal sealed record ProgramManifest(string Path, int Count, string[] Roles, s
     public bool HasStableIdentity { get; init; }
 }
 
-internal enum WorkloadKind
+public enum WorkloadKind
 {
     Set,
     Counter,
@@ -74,14 +74,14 @@ internal enum WorkloadKind
 /// <param name="Kind">Decides the operations and the judge.</param>
 /// <param name="Keys">How many objects or accounts there are.</param>
 /// <param name="Total">The sum of a bank's accounts.</param>
-internal sealed record WorkloadManifest(string Name, WorkloadKind Kind, int Keys = 1, long Total = 0)
+public sealed record WorkloadManifest(string Name, WorkloadKind Kind, int Keys = 1, long Total = 0)
 {
     /// <summary>The file name of the only program whose nodes get it; null for all nodes with clients.</summary>
     public string? Program { get; init; }
 }
 
 /// <summary>The reply of a check that has nothing to judge.</summary>
-internal sealed record NoEvidence(string Why);
+public sealed record NoEvidence(string Why);
 
 /// <summary>One operation for an agent to run.</summary>
 /// <param name="Workload">Its <see cref="WorkloadManifest.Name"/>.</param>
@@ -89,7 +89,7 @@ internal sealed record NoEvidence(string Why);
 /// <param name="Key">Which object; of a transfer, the account that pays.</param>
 /// <param name="Value">The argument.</param>
 /// <param name="Limit">How long it may take.</param>
-internal sealed record OperationOrder(string Workload, string F, string Key, long Value, TimeSpan Limit)
+public sealed record OperationOrder(string Workload, string F, string Key, long Value, TimeSpan Limit)
 {
     /// <summary>The account that a transfer pays.</summary>
     public string To { get; init; } = "";

@@ -33,7 +33,7 @@ public sealed class AppScenario
 
     /// <summary>Cuts these nodes off from all others, in the place of any earlier cut.</summary>
     public AppScenario Cut(params string[] nodes) =>
-        nodes.Length > 0 ? Add(new(StepVerb.Cut, nodes)) : throw new ArgumentException("A cut needs a node, such as n1.");
+        nodes.Length > 0 ? Add(new(StepVerb.Cut, nodes)) : throw new ArgumentException("A partition needs a node, such as n1.");
 
     /// <summary>Ends the cut.</summary>
     public AppScenario Heal() => Add(new(StepVerb.Heal, []));
@@ -59,7 +59,7 @@ public sealed class AppScenario
     }
 }
 
-internal enum StepVerb
+public enum StepVerb
 {
     Ask,
     Expect,
@@ -70,7 +70,7 @@ internal enum StepVerb
     Wait,
 }
 
-internal sealed record ScenarioStep(StepVerb Kind, string[] Nodes, TimeSpan Time = default)
+public sealed record ScenarioStep(StepVerb Kind, string[] Nodes, TimeSpan Time = default)
 {
     public string Claim { get; init; } = "";
 

@@ -64,7 +64,7 @@ public abstract partial class ClusterApp
     /// <summary>Steps that every run takes in order, in the place of drawn faults. The seed still decides the schedule.</summary>
     protected AppScenario Scenario() => _scenario ??= new AppScenario(AddCode);
 
-    internal ModelAnswer Step(ModelQuery step) => _models[step.Workload].Take(step);
+    public ModelAnswer Step(ModelQuery step) => _models[step.Workload].Take(step);
 
     private int AddCode(Func<AppNode, Task<object?>> code)
     {
@@ -76,7 +76,7 @@ public abstract partial class ClusterApp
     {
         if (string.IsNullOrWhiteSpace(claim) || claim.Length > MaxClaimLetters || _demands.Claims.Contains(kind + claim))
         {
-            throw new ArgumentException($"Each claim needs a name of its own, of up to {MaxClaimLetters} letters: change \"{claim}\".");
+            throw new ArgumentException($"Each check needs a name of its own, of up to {MaxClaimLetters} letters: change \"{claim}\".");
         }
 
         _demands = _demands with { Claims = [.. _demands.Claims, kind + claim] };

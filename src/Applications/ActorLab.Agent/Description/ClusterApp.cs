@@ -146,7 +146,7 @@ public abstract partial class ClusterApp
         Services.Add(service);
     }
 
-    internal AppManifest ToManifest() =>
+    public AppManifest ToManifest() =>
         new(GetType().FullName!, [.. _groups.Select(group => group.Program)], [.. _workloads.Values.Select(one => one.Manifest)])
         {
             Services = [.. Services.Select(service => service.Host)],
@@ -164,7 +164,7 @@ public abstract partial class ClusterApp
     }
 
     /// <summary>Runs an order that belongs to no workload. Only the built-in application has such commands.</summary>
-    internal virtual Task<object?> RunForConsole(AppNode node, OperationOrder order) =>
+    public virtual Task<object?> RunForConsole(AppNode node, OperationOrder order) =>
         throw new OperationRefusedException($"The description has nothing called {order.Workload}.");
 
     private static Func<AppNode, OperationOrder, Task<object?>> WriteOrRead<T>(

@@ -4,7 +4,7 @@ namespace ActorLab.Agent;
 public sealed class NodeGroup
 {
     /// <summary>.NET looks for user secrets below the folder in this variable, on every system. No such folder exists.</summary>
-    internal static readonly KeyValuePair<string, string> NoUserSecrets = new("APPDATA", "/actorlab-has-no-user-secrets");
+    public static readonly KeyValuePair<string, string> NoUserSecrets = new("APPDATA", "/actorlab-has-no-user-secrets");
 
     internal NodeGroup(ProgramManifest program) => Program = program;
 

@@ -4,9 +4,9 @@ using System.Text.Json;
 namespace ActorLab.Agent;
 
 /// <summary>Asks a model what a command does. States are numbered from 0, and a command is the seed of its dice.</summary>
-internal sealed record ModelQuery(string Workload, int State, long Command);
+public sealed record ModelQuery(string Workload, int State, long Command);
 
-internal sealed record ModelAnswer(int State, string StateJson, string Command, string ReplyJson);
+public sealed record ModelAnswer(int State, string StateJson, string Command, string ReplyJson);
 
 /// <summary>A user's model. Its code runs only in the user's process, so the lab's checker asks it step by step.</summary>
 internal sealed class OwnModel(object? initial, Func<long, object?> commandOf, Func<object?, object?, (object? State, object? Reply)> apply)

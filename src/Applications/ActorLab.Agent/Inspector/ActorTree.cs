@@ -10,7 +10,7 @@ namespace ActorLab.Agent;
 /// <summary>
 /// Reads the live actors of a system without sending them anything. It knows sharding and singletons by their types' names.
 /// </summary>
-internal static class ActorTree
+public static class ActorTree
 {
     public const string Region = "Akka.Cluster.Sharding.ShardRegion";
     public const string SingletonManager = "Akka.Cluster.Tools.Singleton.ClusterSingletonManager";
@@ -178,14 +178,14 @@ internal static class ActorTree
     public static IEnumerable<IActorRef> ChildrenOf(IActorRef? actor) => (actor as ActorRefWithCell)?.Children ?? [];
 }
 
-internal sealed record ActorLine(string Path, string Type, int Children, int Queued);
+public sealed record ActorLine(string Path, string Type, int Children, int Queued);
 
 /// <summary>What lives on one node.</summary>
 /// <param name="Regions">With proxies, which have no shards.</param>
 /// <param name="Singletons">The paths of the managers whose singleton runs here.</param>
 /// <param name="SingletonRoles">By path, for those that are limited to a cluster role.</param>
-internal sealed record Placement(List<RegionLine> Regions, List<string> Singletons, Dictionary<string, string> SingletonRoles);
+public sealed record Placement(List<RegionLine> Regions, List<string> Singletons, Dictionary<string, string> SingletonRoles);
 
-internal sealed record RegionLine(string Name, List<ShardLine> Shards);
+public sealed record RegionLine(string Name, List<ShardLine> Shards);
 
-internal sealed record ShardLine(string Id, int Entities, List<string> Names);
+public sealed record ShardLine(string Id, int Entities, List<string> Names);

@@ -16,7 +16,7 @@ namespace ActorLab.Agent;
 /// rows of <c>Compatibility/Inspected</c>. If a version of Akka.NET lacks one, that part stays blank and the node runs on. Akka announces
 /// no recovery, so the next snapshot notices it, and its sequence number can include later events.
 /// </remarks>
-internal sealed class AkkaView
+public sealed class AkkaView
 {
     private const int MaxKept = 1_000;
 
@@ -179,7 +179,7 @@ internal sealed class AkkaView
     }
 }
 
-internal enum HistorySource
+public enum HistorySource
 {
     /// <summary>In a search over seeds nobody reads the history.</summary>
     None,
@@ -191,13 +191,13 @@ internal enum HistorySource
 
 internal sealed class InjectedCrashException() : Exception("The command actor crash made this actor fail.");
 
-internal sealed record DeadLetterLine(string Message, string To, long Count, long LastAt);
+public sealed record DeadLetterLine(string Message, string To, long Count, long LastAt);
 
 /// <param name="Counts">By <see cref="RemoteLine.Kind"/>, since the process began.</param>
 /// <param name="Events">The latest ones.</param>
-internal sealed record RemoteReport(Dictionary<string, long> Counts, List<RemoteLine> Events);
+public sealed record RemoteReport(Dictionary<string, long> Counts, List<RemoteLine> Events);
 
-internal sealed record RemoteLine(long Number, long At, string Kind, string Peer, string Cause)
+public sealed record RemoteLine(long Number, long At, string Kind, string Peer, string Cause)
 {
     public const string Connected = "connected to";
     public const string Disconnected = "disconnected from";

@@ -9,7 +9,7 @@ namespace ActorLab.Agent;
 /// <summary>
 /// A subscriber that is not an actor. It runs in the publisher's thread, so it sees each event at the time that it happens.
 /// </summary>
-internal sealed class EventTap(ExtendedActorSystem system, Action<object> hear) : MinimalActorRef
+public sealed class EventTap(ExtendedActorSystem system, Action<object> hear) : MinimalActorRef
 {
     public override ActorPath Path { get; } = system.Provider.TempPath();
 

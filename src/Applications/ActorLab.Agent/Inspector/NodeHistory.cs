@@ -14,7 +14,7 @@ namespace ActorLab.Agent;
 /// Numbers and keeps a node's latest events, so that a state between two snapshots is not missed. Each source that can flood has a queue
 /// of its own. Safe for any thread.
 /// </summary>
-internal sealed class NodeHistory(ExtendedActorSystem system, Func<Akka.Actor.Address, string> nameOf)
+public sealed class NodeHistory(ExtendedActorSystem system, Func<Akka.Actor.Address, string> nameOf)
 {
     private const int MaxEvents = 300;
     private const int MaxEntitySteps = 10_000;

@@ -8,10 +8,10 @@ namespace ActorLab.Agent;
 /// <param name="Cursor">Where the next question goes on. It also grows from one incarnation to the next.</param>
 /// <param name="Events">With the lines of Akka's log.</param>
 /// <param name="Entities">Only the latest few.</param>
-internal sealed record NodeNews(long Cursor, NodeEvent[] Events, EntityStep[] Entities);
+public sealed record NodeNews(long Cursor, NodeEvent[] Events, EntityStep[] Entities);
 
 /// <summary>The constants are its kinds. Each says what the subject and the detail are.</summary>
-internal sealed record NodeEvent(long Number, long At, string Kind, string Subject, string Detail)
+public sealed record NodeEvent(long Number, long At, string Kind, string Subject, string Detail)
 {
     /// <summary>A member, and its new status.</summary>
     public const string Member = "member";
@@ -54,7 +54,7 @@ internal sealed record NodeEvent(long Number, long At, string Kind, string Subje
 }
 
 /// <summary>An entity has <c>started</c>, <c>recovered</c>, <c>restarted</c> or <c>stopped</c> on a node.</summary>
-internal sealed record EntityStep(long At, string Node, string Region, string Shard, string Entity, string Kind)
+public sealed record EntityStep(long At, string Node, string Region, string Shard, string Entity, string Kind)
 {
     /// <summary>
     /// The sequence number of a persistent entity. Akka announces no recovery, so the next snapshot notices it, and the number can include
@@ -64,4 +64,4 @@ internal sealed record EntityStep(long At, string Node, string Region, string Sh
 }
 
 /// <summary>What a node knows of one entity at a time. The path is null unless the entity lives there.</summary>
-internal sealed record EntityReport(long At, EntityStep[] Steps, string? Path = null, long? LastEvent = null, bool IsRecovering = false);
+public sealed record EntityReport(long At, EntityStep[] Steps, string? Path = null, long? LastEvent = null, bool IsRecovering = false);

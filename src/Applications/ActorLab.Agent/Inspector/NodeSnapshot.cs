@@ -10,7 +10,7 @@ namespace ActorLab.Agent;
 /// <param name="At">By the node's clock, in microseconds since 1970. Countdowns start from here.</param>
 /// <param name="Settings">Those that explain its waits.</param>
 /// <param name="Gossip">Without members before the node has joined, and after it has ended.</param>
-internal sealed record NodeSnapshot(string Node, long Uid, long At, SettingsView Settings, GossipView Gossip)
+public sealed record NodeSnapshot(string Node, long Uid, long At, SettingsView Settings, GossipView Gossip)
 {
     /// <summary>Whether its cluster extension has shut down. Such an actor system never joins again.</summary>
     public bool HasEnded { get; init; }
@@ -56,13 +56,13 @@ internal sealed record NodeSnapshot(string Node, long Uid, long At, SettingsView
 /// <param name="Threshold">The phi at which a peer becomes unreachable.</param>
 /// <param name="RemovalMarginMillis">How long singletons and shards wait after their node was removed.</param>
 /// <param name="Minimums">How many members must have joined before any is moved to Up.</param>
-internal sealed record SettingsView(
+public sealed record SettingsView(
     string Downing, long HeartbeatMillis, double Threshold, long RemovalMarginMillis, MemberMinimum[] Minimums);
 
-internal sealed record MemberMinimum(int Count, string? Role = null);
+public sealed record MemberMinimum(int Count, string? Role = null);
 
 /// <summary>The membership as one node knows it.</summary>
-internal sealed record GossipView(GossipMember[] Members)
+public sealed record GossipView(GossipMember[] Members)
 {
     public string? Leader { get; init; }
 
@@ -84,22 +84,22 @@ internal sealed record GossipView(GossipMember[] Members)
 }
 
 /// <summary>A member. Its status is Akka's word, such as <c>WeaklyUp</c>. The lower its up number is, the older it is.</summary>
-internal sealed record GossipMember(
+public sealed record GossipMember(
     string Node, string Address, long Uid, string Status, bool IsReachable, string[] Roles, string Version, int? UpNumber = null);
 
 /// <summary>One member finds another unreachable.</summary>
-internal sealed record Suspicion(string Observer, string Subject);
+public sealed record Suspicion(string Observer, string Subject);
 
 /// <summary>A member that prevents convergence: it is unreachable, or else not known to have seen the newest gossip.</summary>
-internal sealed record Blocker(string Node, bool IsUnreachable);
+public sealed record Blocker(string Node, bool IsUnreachable);
 
 /// <param name="Seeds">The seed nodes, in their order.</param>
 /// <param name="IsAskingSeeds">False once a seed has offered to let it in, or if there are no seeds.</param>
 /// <param name="FoundsInMillis">When the first seed will stop waiting for the others, and form a cluster alone.</param>
-internal sealed record JoinView(string[] Seeds, bool IsAskingSeeds, long? FoundsInMillis = null);
+public sealed record JoinView(string[] Seeds, bool IsAskingSeeds, long? FoundsInMillis = null);
 
 /// <summary>A monitored peer, and the time since its last heartbeat. Phi soon becomes infinite, so it is capped.</summary>
-internal sealed record HeartbeatView(string Peer, long SilentMillis, double Phi)
+public sealed record HeartbeatView(string Peer, long SilentMillis, double Phi)
 {
     public const double MaxPhi = 99;
 }
@@ -107,7 +107,7 @@ internal sealed record HeartbeatView(string Peer, long SilentMillis, double Phi)
 /// <param name="Strategy">As in the settings, such as <c>keep-majority</c>.</param>
 /// <param name="StableAfterMillis">The whole length of a countdown.</param>
 /// <param name="IsResponsible">Whether this node decides for its side.</param>
-internal sealed record ResolverView(string Strategy, long StableAfterMillis, bool IsResponsible)
+public sealed record ResolverView(string Strategy, long StableAfterMillis, bool IsResponsible)
 {
     /// <summary>Only members with this role count.</summary>
     public string? Role { get; init; }
@@ -129,7 +129,7 @@ internal sealed record ResolverView(string Strategy, long StableAfterMillis, boo
 /// <param name="Downs">Whom it downs. Under <c>lease-majority</c>, that is if it gets the lease.</param>
 /// <param name="Counted">The members that are Up or Leaving, and have the strategy's role.</param>
 /// <param name="Unreachable">Whatever their status is, and with those that are Down.</param>
-internal sealed record ResolverCase(string[] Downs, string[] Counted, string[] Unreachable)
+public sealed record ResolverCase(string[] Downs, string[] Counted, string[] Unreachable)
 {
     /// <summary>The counted member with the lowest address, or under <c>keep-oldest</c> the oldest.</summary>
     public string? First { get; init; }
@@ -150,12 +150,12 @@ internal sealed record ResolverCase(string[] Downs, string[] Counted, string[] U
 }
 
 /// <summary>A peer to which remoting sends nothing: a quarantined incarnation, or an address that is gated for a while.</summary>
-internal sealed record RefusedPeer(string Peer, long? QuarantinedUid = null, long? GatedMillis = null);
+public sealed record RefusedPeer(string Peer, long? QuarantinedUid = null, long? GatedMillis = null);
 
 /// <param name="Path">Of the singleton manager; the same on every node.</param>
 /// <param name="State">Akka's word, such as <c>Oldest</c>, <c>Younger</c>, <c>BecomingOldest</c> or <c>HandingOver</c>.</param>
 /// <param name="Runs">Whether the singleton lives here.</param>
-internal sealed record ManagerView(string Path, string State, bool Runs)
+public sealed record ManagerView(string Path, string State, bool Runs)
 {
     public string? Role { get; init; }
 
@@ -173,14 +173,14 @@ internal sealed record ManagerView(string Path, string State, bool Runs)
 }
 
 /// <summary>A proxy of the singleton whose manager has this path. It buffers messages while it has no target node.</summary>
-internal sealed record ProxyView(string Singleton, int? Buffered = null, string? Target = null)
+public sealed record ProxyView(string Singleton, int? Buffered = null, string? Target = null)
 {
     /// <summary>It looks for the singleton on the oldest member with this role.</summary>
     public string? Role { get; init; }
 }
 
 /// <summary>A shard region. The counts cover all its shards, also if there are too many to list.</summary>
-internal sealed record RegionView(string Name, bool IsProxy, int ShardCount, int Entities, ShardView[] Shards)
+public sealed record RegionView(string Name, bool IsProxy, int ShardCount, int Entities, ShardView[] Shards)
 {
     public string? Role { get; init; }
 
@@ -191,10 +191,10 @@ internal sealed record RegionView(string Name, bool IsProxy, int ShardCount, int
 }
 
 /// <summary>A shard, with the names of a few of its entities.</summary>
-internal sealed record ShardView(string Id, int Entities, string[] Names);
+public sealed record ShardView(string Id, int Entities, string[] Names);
 
 /// <summary>A shard coordinator. Moving shards are being stopped, for a rebalance or because their region shuts down.</summary>
-internal sealed record CoordinatorView(string Region, string[] Moving, Allocation[] Allocations)
+public sealed record CoordinatorView(string Region, string[] Moving, Allocation[] Allocations)
 {
     /// <summary>How many regions must register before it places any shard; null once there were enough.</summary>
     public int? NeededRegions { get; init; }
@@ -210,6 +210,6 @@ internal sealed record CoordinatorView(string Region, string[] Moving, Allocatio
 }
 
 /// <summary>How many shards a coordinator has given to a node's region, and whether it knows that this region has ended.</summary>
-internal sealed record Allocation(string Node, int Shards, bool HasEnded);
+public sealed record Allocation(string Node, int Shards, bool HasEnded);
 
-internal sealed record MailboxView(string Path, int Queued);
+public sealed record MailboxView(string Path, int Queued);

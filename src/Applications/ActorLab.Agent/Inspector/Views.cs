@@ -5,7 +5,7 @@ namespace ActorLab.Agent;
 #endif
 
 /// <summary>Helpers for making the parts of a snapshot.</summary>
-internal static class Views
+public static class Views
 {
     /// <summary>The earlier array if nothing has changed. A browser keeps thousands of snapshots, which then share it.</summary>
     public static T[] Reuse<T>(T[]? earlier, List<T> items)

@@ -9,7 +9,7 @@ namespace ActorLab.Agent;
 /// <param name="type">The name of its class; empty for a number, a text or a collection.</param>
 /// <param name="names">Of its fields; null for a collection.</param>
 /// <param name="values">Each is null, a text, a value of .NET such as a number, or another glimpse.</param>
-internal sealed class Glimpse(string type, string[]? names, object?[] values)
+public sealed class Glimpse(string type, string[]? names, object?[] values)
 {
     private const int MaxInLabel = 2;
 

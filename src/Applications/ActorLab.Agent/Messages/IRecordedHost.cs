@@ -4,7 +4,7 @@ using Akka.Actor;
 namespace ActorLab.Agent;
 
 /// <summary>What a <see cref="MessageRecorder"/> needs to know of the place where the nodes run.</summary>
-internal interface IRecordedHost
+public interface IRecordedHost
 {
     /// <summary>The node whose code is running; null for the lab's own.</summary>
     string? Node { get; }
@@ -25,7 +25,7 @@ internal interface IRecordedHost
 }
 
 /// <summary>What one thread is in the middle of.</summary>
-internal sealed class RecordedThread
+public sealed class RecordedThread
 {
     /// <summary>The hop that has led to the work that runs outside a handler; 0 for none. Tasks and single timers inherit it.</summary>
     public int Cause { get; set; }

@@ -4,7 +4,7 @@ using Akka.Actor;
 namespace ActorLab.Agent;
 
 // Pairs each Ask with its answer. An Ask is known by the name of its promise, because only that reaches another node.
-internal sealed partial class MessageRecorder
+public sealed partial class MessageRecorder
 {
     /// <summary>An answer is seen to be late, if fewer than this many Asks have given up since its own did.</summary>
     private const int MaxGivenUp = 5_000;

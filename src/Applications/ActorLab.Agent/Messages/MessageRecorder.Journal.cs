@@ -3,7 +3,7 @@ using Akka.Persistence;
 namespace ActorLab.Agent;
 
 // A persistent actor's writes and recoveries. A journal answers through an actor that reorders, so answers are matched by their numbers.
-internal sealed partial class MessageRecorder
+public sealed partial class MessageRecorder
 {
     /// <returns>False if it is an ordinary message.</returns>
     private bool RecordWithJournal(WatchedActor? teller, WatchedActor? receiver, object message)
@@ -112,7 +112,7 @@ internal sealed partial class MessageRecorder
 }
 
 /// <summary>What one persistent actor has under way to its journal.</summary>
-internal sealed class JournalTraffic(ActorPlace journal)
+public sealed class JournalTraffic(ActorPlace journal)
 {
     /// <summary>What waits in the actor for the write before it, each with the hop that has caused it.</summary>
     private readonly List<(object Envelope, int Cause)> _batched = [];

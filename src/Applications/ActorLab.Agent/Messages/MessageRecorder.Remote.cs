@@ -6,7 +6,7 @@ using Akka.Remote.Transport;
 namespace ActorLab.Agent;
 
 // Follows a message from one node to another: into remoting's queue, into a packet, and out of that again.
-internal sealed partial class MessageRecorder
+public sealed partial class MessageRecorder
 {
     /// <summary>A packet is its payload after a tag and a length.</summary>
     private const int MaxHeaderBytes = 8;

@@ -4,7 +4,7 @@ using Akka.Event;
 namespace ActorLab.Agent;
 
 // An actor's turns, and the events of its life.
-internal sealed partial class MessageRecorder
+public sealed partial class MessageRecorder
 {
     private const int MaxKept = 10_000;
 

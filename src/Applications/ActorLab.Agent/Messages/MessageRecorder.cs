@@ -15,7 +15,7 @@ namespace ActorLab.Agent;
 /// </remarks>
 /// <param name="host">Where the nodes run.</param>
 /// <param name="onlyThread">Of a host that has just one.</param>
-internal sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? onlyThread = null)
+public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? onlyThread = null)
 {
     private const int MaxEnvelopes = 6;
 

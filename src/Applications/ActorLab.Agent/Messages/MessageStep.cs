@@ -6,7 +6,7 @@ namespace ActorLab.Agent;
 // A hop is one Tell. A region, a proxy or a router that hands a message on makes another hop, whose cause is the one before.
 // MessageRecorder writes the record. ActorLab.Inspection reads from it what the stage shows, and what became of a request.
 
-internal enum PlaceKind
+public enum PlaceKind
 {
     /// <summary>An actor whose class is the program's.</summary>
     Own,
@@ -42,10 +42,10 @@ internal enum PlaceKind
 /// <param name="Kind">For its shape.</param>
 /// <param name="Type">The name of its class.</param>
 /// <param name="Parent">Null below a guardian.</param>
-internal sealed record ActorPlace(int Id, string Node, string Path, string Name, PlaceKind Kind, string Type, ActorPlace? Parent);
+public sealed record ActorPlace(int Id, string Node, string Path, string Name, PlaceKind Kind, string Type, ActorPlace? Parent);
 
 [Flags]
-internal enum HopTraits
+public enum HopTraits
 {
     None = 0,
 
@@ -71,7 +71,7 @@ internal enum HopTraits
 /// <param name="To">On another node, whoever was known at that path when it left.</param>
 /// <param name="Message">Out of Akka's envelopes.</param>
 /// <param name="Traits">What kind of hop it is.</param>
-internal sealed record Hop(int Id, int Cause, long At, ActorPlace From, ActorPlace To, Glimpse Message, HopTraits Traits)
+public sealed record Hop(int Id, int Cause, long At, ActorPlace From, ActorPlace To, Glimpse Message, HopTraits Traits)
 {
     /// <summary>Of an answer: the first hop of its question.</summary>
     public int Answers { get; init; }
@@ -83,7 +83,7 @@ internal sealed record Hop(int Id, int Cause, long At, ActorPlace From, ActorPla
     public bool Is(HopTraits trait) => (Traits & trait) != 0;
 }
 
-internal enum HopEvent
+public enum HopEvent
 {
     Sent,
 
@@ -142,7 +142,7 @@ internal enum HopEvent
 /// <param name="What">What has happened.</param>
 /// <param name="Actor">Where.</param>
 /// <param name="Hop">To which message; null for an event in an actor's life.</param>
-internal sealed record MessageStep(long At, HopEvent What, ActorPlace Actor, Hop? Hop)
+public sealed record MessageStep(long At, HopEvent What, ActorPlace Actor, Hop? Hop)
 {
     /// <summary>A clause with the reason, the exception, or what is wrong with an answer.</summary>
     public string? Text { get; init; }
@@ -157,10 +157,10 @@ internal sealed record MessageStep(long At, HopEvent What, ActorPlace Actor, Hop
 /// <param name="Behaviour">What it has last become; null if it never has.</param>
 /// <param name="File">Of the handler that has run; null if that is not known.</param>
 /// <param name="Line">In that file.</param>
-internal sealed record ActorGlimpse(Glimpse Fields, string? Behaviour, string? File, int Line);
+public sealed record ActorGlimpse(Glimpse Fields, string? Behaviour, string? File, int Line);
 
 /// <param name="Name">Such as <c>Throttle</c>.</param>
 /// <param name="HasDemand">Whether the stage after it has asked for an element.</param>
 /// <param name="Buffered">How many elements it holds.</param>
 /// <param name="Capacity">How many it may hold; 0 if it has no buffer.</param>
-internal sealed record StreamStage(string Name, bool HasDemand, int Buffered, int Capacity);
+public sealed record StreamStage(string Name, bool HasDemand, int Buffered, int Capacity);

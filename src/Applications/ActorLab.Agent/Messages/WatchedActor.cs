@@ -7,7 +7,7 @@ namespace ActorLab.Agent;
 /// <param name="content">The same out of Akka's envelopes.</param>
 /// <param name="hop">That has brought it.</param>
 /// <param name="receiver">Who has it.</param>
-internal sealed class PostedMessage(object message, object content, Hop hop, WatchedActor receiver)
+public sealed class PostedMessage(object message, object content, Hop hop, WatchedActor receiver)
 {
     public object Message => message;
 
@@ -21,7 +21,7 @@ internal sealed class PostedMessage(object message, object content, Hop hop, Wat
 }
 
 /// <summary>What a <see cref="MessageRecorder"/> keeps about a living actor.</summary>
-internal sealed class WatchedActor(ActorPlace place, IActorRef self)
+public sealed class WatchedActor(ActorPlace place, IActorRef self)
 {
     public ActorPlace Place => place;
 

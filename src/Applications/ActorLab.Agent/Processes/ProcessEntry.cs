@@ -23,6 +23,7 @@ internal static class ProcessEntry
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static void Attach(AgentConfig config)
     {
+        CurrentProcess.IsOfProgram = ProcessAgent.IsOfProgram;
         var node = new ProcessAgent(config);
         NodeAgent.Find = () => node;
         LabStores.Find = () => node.Stores;

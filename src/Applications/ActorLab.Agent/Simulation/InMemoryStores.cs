@@ -3,7 +3,7 @@ using ActorLab.Seeded;
 namespace ActorLab.Agent;
 
 /// <summary>The lab's databases in a simulation: SQLite in memory, until the end of the run.</summary>
-internal sealed class InMemoryStores : LabStores
+public sealed class InMemoryStores : LabStores
 {
     public InMemoryStores(string folder, string node)
         : base(folder, node) => IsSimulated = true;

@@ -53,6 +53,11 @@ internal sealed class SimulatedAgent : NodeAgent
         }
     }
 
+    public override IEnumerable<SetTimer> HostTimers() =>
+        from set in World.Current.AlarmsOf(Channel.Process)
+        where set.Alarm.Purpose is not null
+        select new SetTimer(set.Alarm.Purpose!, set.DueIn, set.Alarm.Repeats);
+
     public override void Configure(object services)
     {
         base.Configure(services);

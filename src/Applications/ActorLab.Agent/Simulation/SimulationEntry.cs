@@ -9,7 +9,7 @@ namespace ActorLab.Agent;
 /// Starts a simulated process. Each <see cref="ProgramContext"/> has its own copy of the agent, so the lab calls these methods by name.
 /// They name no type of Akka, which may be missing. All processes of a program share the agent's static fields.
 /// </summary>
-internal static class SimulationEntry
+public static class SimulationEntry
 {
     private const AkkaUse Uses = AkkaUse.Agent | AkkaUse.Simulation;
 
@@ -125,6 +125,7 @@ internal static class SimulationEntry
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static void StartAgent(AgentChannel channel, AgentConfig config)
     {
+        CurrentProcess.IsOfProgram = Caller.IsUsers;
         if (config.HasCluster)
         {
             LabStores.Find = () => NodeAgent.Current.Stores;

@@ -5,7 +5,7 @@ namespace ActorLab.Agent;
 /// <summary>The fields that the classes of one actor declare, but for Akka's base classes.</summary>
 /// <param name="Name">See <see cref="TracedActor.Name"/>.</param>
 /// <param name="Values">By the fields' names.</param>
-internal sealed record ActorFields(string Name, List<KeyValuePair<string, string>> Values)
+public sealed record ActorFields(string Name, List<KeyValuePair<string, string>> Values)
 {
     private const int MaxActors = 20;
 

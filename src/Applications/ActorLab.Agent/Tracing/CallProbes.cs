@@ -7,7 +7,7 @@ namespace ActorLab.Agent;
 /// A task is never awaited for its result, because a continuation could be a step. Listening to <c>Activity</c> or
 /// <c>DiagnosticSource</c> would be simpler than probes, but it makes libraries draw ids and add headers, and so changes the run.
 /// </remarks>
-internal static class CallProbes
+public static class CallProbes
 {
     public const string RedisAsks = "ExecuteAsync", RedisWaits = "ExecuteSync", ObserverFails = "OnError";
 

@@ -10,7 +10,7 @@ namespace ActorLab.Agent;
 /// </summary>
 /// <param name="log">Gets the failures.</param>
 /// <param name="isUsers">Whether an assembly is of the user's own projects.</param>
-internal sealed class TracedStreams(ActLog log, Func<Assembly, bool> isUsers)
+public sealed class TracedStreams(ActLog log, Func<Assembly, bool> isUsers)
 {
     /// <summary>The <see cref="Act.Actor"/> of its acts.</summary>
     public const string Name = "a stream";

@@ -10,7 +10,7 @@ namespace ActorLab.Agent;
 /// Like <see cref="ObjectText"/>, it runs no code of the user's.
 /// </summary>
 /// <param name="isUsers">Whether an assembly is of the user's own projects.</param>
-internal sealed class ValueText(Func<Assembly, bool> isUsers)
+public sealed class ValueText(Func<Assembly, bool> isUsers)
 {
     private const int MaxArguments = 6, MaxItems = 8;
 

@@ -1,11 +1,11 @@
 using System.Text.Json.Nodes;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <content>The call of <c>dotnet build</c> itself.</content>
-internal sealed partial record AppBuild
+public sealed partial record AppBuild
 {
     /// <summary>Builds a project of the lab's own, and remembers nothing of it.</summary>
     /// <returns>The path of its dll.</returns>

@@ -6,7 +6,7 @@ using ActorLab.Core;
 namespace ActorLab.Applications;
 
 /// <content>Runs a description's own code, in a process that is confined like a node.</content>
-internal sealed partial record AppBuild
+public sealed partial record AppBuild
 {
     private static readonly TimeSpan DescribeLimit = TimeSpan.FromSeconds(30);
 

@@ -2,9 +2,10 @@ using System.Diagnostics;
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using ActorLab.Agent;
+using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
@@ -12,7 +13,7 @@ namespace ActorLab.Applications;
 /// <summary>Makes a program of what a user names, with the user's own <c>dotnet build</c>.</summary>
 /// <param name="Library">The full path of the program's dll.</param>
 /// <param name="IsDescription">Whether it has a <see cref="ClusterApp"/> or a test, and no Main of its own.</param>
-internal sealed partial record AppBuild(string Library, bool IsDescription)
+public sealed partial record AppBuild(string Library, bool IsDescription)
 {
     private const string Needs = "--app needs a project, its folder, a built dll or a .cs file.";
 

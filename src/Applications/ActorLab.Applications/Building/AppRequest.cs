@@ -1,11 +1,11 @@
 using System.Text.Json.Serialization;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 
 /// <summary>An application as a command line names it.</summary>
 /// <param name="Apps">Each is a project, a folder, a built program or a description, as <c>PATH[#TYPE][:COUNT[:ROLE,ROLE]]</c>.</param>
-internal sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
+public sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
 {
     public const string AsConfigured = "as-configured";
     public const string LoadAfresh = "--load-afresh";

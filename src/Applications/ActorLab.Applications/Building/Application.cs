@@ -9,7 +9,7 @@ namespace ActorLab.Applications;
 /// <param name="Name">For people: that of its description, or of its programs.</param>
 /// <param name="Request">How it was named.</param>
 /// <param name="Nodes">The program of each node, from n1 on.</param>
-internal sealed partial record Application(string Name, AppRequest Request, IReadOnlyList<ProgramManifest> Nodes)
+public sealed partial record Application(string Name, AppRequest Request, IReadOnlyList<ProgramManifest> Nodes)
 {
     public const int MaxNodes = 9;
 
@@ -62,7 +62,7 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
     /// <exception cref="BadInput">It is not there, does not build, or the counts make no sense.</exception>
     public static async Task<Application> Of(AppRequest request, int? nodes, Action<string> progress, CancellationToken stopped)
     {
-        Lab.Secrets.Keep(GivenSecrets.Of(request));
+        Workbench.Secrets.Keep(GivenSecrets.Of(request));
         var programs = new List<ProgramManifest>(request.Draft ?? []);
         (string Library, AppManifest Manifest)? described = null;
         var toBuild = request.Draft is null ? request.Apps : [];
@@ -107,7 +107,7 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
 
         if (described?.Manifest.NeedsPostgres == true && !request.UsesPostgres)
         {
-            throw new BadInput($"{name} {Lab.FaultTable.NeedsOwnPostgres}");
+            throw new BadInput($"{name} {Workbench.FaultTable.NeedsOwnPostgres}");
         }
 
         var application = new Application(name, request, Spread(programs, nodes))
@@ -125,7 +125,7 @@ internal sealed partial record Application(string Name, AppRequest Request, IRea
             HasDiscovery = !request.ForcesSeeds && programs.TrueForAll(one => AppBuild.HasAssembly(one.Path, "Akka.Management")),
             Demands = described?.Manifest.Demands ?? new(),
         };
-        Lab.Secrets.Keep(GivenSecrets.Of(application));
+        Workbench.Secrets.Keep(GivenSecrets.Of(application));
         var names = NodeId.Range(application.Nodes.Count).Select(node => node.Name);
         if (application.Demands.Scenario.SelectMany(step => step.Nodes).Except(names).FirstOrDefault() is { } unknown)
         {

@@ -6,7 +6,7 @@ namespace ActorLab.Applications;
 /// A built program with a description, which lies beside the lab and runs like any user's. Stored requests call it <see cref="Name"/>,
 /// so this project must know where it is.
 /// </summary>
-internal static class BuiltInApp
+public static class BuiltInApp
 {
     public const string Name = "akka";
     public const string Type = "ActorLab.BankNode.BankApp";

@@ -1,5 +1,6 @@
 using System.Diagnostics;
-using ActorLab.Lab;
+using ActorLab.Cluster;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 

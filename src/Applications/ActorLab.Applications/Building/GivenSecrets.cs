@@ -1,5 +1,5 @@
 using System.Collections;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Applications;
 
 /// <summary>What is simulated: a cluster, or tests.</summary>
-internal abstract record Subject
+public abstract record Subject
 {
     private Subject()
     {
@@ -26,7 +26,7 @@ internal abstract record Subject
     }
 }
 
-internal enum TestSource
+public enum TestSource
 {
     /// <summary><c>--tests</c>: the project's own framework finds its tests.</summary>
     Project,

@@ -3,8 +3,9 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorLab.Agent;
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
 
 namespace ActorLab.Applications;
 
@@ -12,7 +13,7 @@ namespace ActorLab.Applications;
 /// Draws the operations of a description. Without one, clients only ask each node whether it is a member. The last reads also ask
 /// every node whether it sees the whole cluster.
 /// </summary>
-internal sealed class AppWorkload(Application application) : IWorkload
+public sealed class AppWorkload(Application application) : IWorkload
 {
     public const string Whole = "whole", Member = "member";
 
@@ -57,6 +58,9 @@ internal sealed class AppWorkload(Application application) : IWorkload
     public bool HasOnlyOwn => _drawn.Count > 0 && application.Workloads.All(one => one.Kind == WorkloadKind.Operation)
         && application.Demands is { Claims: [], Scenario: [] };
 
+    /// <summary>A sentence on the work that had not ended when the final checks ran; null if there was none.</summary>
+    public string? Unfinished { get; private set; }
+
     public int OwnCalls => _own.Count;
 
     public int OwnAcknowledged => _own.Values.Count(one => one.IsAcknowledged);
@@ -99,10 +103,13 @@ internal sealed class AppWorkload(Application application) : IWorkload
         return Readable.Any() ? call with { IsProbe = true } : call;
     }
 
-    public Task AwaitIdle(IRunNodes nodes, CancellationToken cancellationToken) =>
-        application.Workloads.Any(one => one.Kind == WorkloadKind.Check)
-            ? WorkInFlight.AwaitEnd(nodes, this, cancellationToken)
-            : Task.CompletedTask;
+    public async Task AwaitIdle(IRunNodes nodes, TimeSpan recoversWithin, CancellationToken cancellationToken)
+    {
+        if (application.Workloads.Any(one => one.Kind == WorkloadKind.Check))
+        {
+            Unfinished = await WorkInFlight.AwaitEnd(nodes, this, recoversWithin, cancellationToken).ConfigureAwait(false);
+        }
+    }
 
     public Seq<Call> Last(bool isFinal)
     {

@@ -2,7 +2,7 @@ using ActorLab.Agent;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -21,7 +21,7 @@ internal sealed class DescribedModel(string workload, Func<ModelQuery, ModelAnsw
     public RunFinding Judge(string name, History history, CancellationToken stopped)
     {
         var examined = new LinearizabilityJudge(this, typeof(PlainCall)).Examine(history, stopped);
-        return _trouble is null ? RunFinding.Of(name, examined) : new(name, Basis.Clients, RunVerdict.Undecided, _trouble);
+        return _trouble is null ? RunFinding.Of(name, examined) : new(name, Basis.Clients, VerdictKind.Undecided, _trouble);
     }
 
     public override string? ObjectOf(HistoryOperation operation) => ((PlainCall)operation.Command).Key;

@@ -1,21 +1,24 @@
 using System.Diagnostics;
 using ActorLab.Agent;
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>Runs the code of a description that is not drawn: its set-up, and the steps of its scenario.</summary>
-internal sealed class ScenarioPlayer(IRunNodes nodes, AppDemands demands)
+public sealed class ScenarioPlayer(IRunNodes nodes, AppDemands demands)
 {
     public const string Name = "Scenario";
 
     private static readonly TimeSpan StepLimit = TimeSpan.FromSeconds(4), SetUpLimit = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(2), Between = TimeSpan.FromMilliseconds(250);
 
-    public RunFinding Finding { get; private set; } = new(Name, Basis.Clients, RunVerdict.Undecided, "The run ended before its last step.");
+    public RunFinding Finding { get; private set; } =
+        new(Name, Basis.Clients, VerdictKind.Undecided, "The run ended before its last step.");
 
     /// <summary>The longest that a scenario can take.</summary>
     public static TimeSpan TimeOf(AppDemands demands) => demands.Scenario.Aggregate(
@@ -40,12 +43,12 @@ internal sealed class ScenarioPlayer(IRunNodes nodes, AppDemands demands)
             if (await Take(step, target, stopped).ConfigureAwait(false) is { } why)
             {
                 var what = step.Kind == StepVerb.Ask ? $"asks {step.Nodes[0]}" : $"expects \"{step.Claim}\" on {step.Nodes[0]}";
-                Finding = Finding with { Verdict = RunVerdict.Broken, Sentence = $"Step {place + 1} {what}. {why}", At = TraceRing.Now };
+                Finding = Finding with { Verdict = VerdictKind.Violated, Sentence = $"Step {place + 1} {what}. {why}", At = TraceRing.Now };
                 return;
             }
         }
 
-        Finding = Finding with { Verdict = RunVerdict.Holds, Sentence = $"{Counted.Of(demands.Scenario.Length, "step")} passed." };
+        Finding = Finding with { Verdict = VerdictKind.Holds, Sentence = $"{Counted.Of(demands.Scenario.Length, "step")} passed." };
     }
 
     /// <returns>What went wrong; null for nothing.</returns>

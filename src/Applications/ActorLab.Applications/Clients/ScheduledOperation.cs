@@ -5,7 +5,7 @@ namespace ActorLab.Applications;
 /// <param name="Client">The index of its node among those with clients.</param>
 /// <param name="Number">Makes its argument unique.</param>
 /// <param name="Seed">Decides what it asks.</param>
-internal sealed record ScheduledOperation(TimeSpan At, int Client, long Number, int Seed)
+public sealed record ScheduledOperation(TimeSpan At, int Client, long Number, int Seed)
 {
     public const int MaxPerRun = 100_000;
 

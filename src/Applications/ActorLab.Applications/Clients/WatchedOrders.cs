@@ -1,11 +1,13 @@
 using System.Text.Json.Nodes;
 using ActorLab.Agent;
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>Puts the operations of a description in the terms of an <see cref="AppWatch"/>, which checks counters and sets.</summary>
-internal static class WatchedOrders
+public static class WatchedOrders
 {
     public static WatchedRequest RequestOf(OperationOrder order, string node, IEnumerable<WorkloadManifest> workloads)
     {
@@ -42,7 +44,7 @@ internal static class WatchedOrders
             from workload in workloads
             where !IsJudged(workload) && workload.Kind != WorkloadKind.Operation
             select new LiveVerdict(
-                $"{workload.Kind} {workload.Name}", "The answers are what the description allows.", RunVerdict.NotReached, 0,
+                $"{workload.Kind} {workload.Name}", "The answers are what the description allows.", VerdictKind.NotJudged, 0,
                 $"It needs a whole history: {remedy}.");
         return watch.Verdicts(now).Where(verdict => workloads.Any(IsJudged) || verdict.Name != KeptWrites.Name).Concat(unjudged);
     }

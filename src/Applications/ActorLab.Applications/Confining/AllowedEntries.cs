@@ -1,12 +1,12 @@
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>Reads what users allow, and tells them what to allow.</summary>
-internal static class AllowedEntries
+public static class AllowedEntries
 {
     private const int MaxEntries = 200, MaxLetters = 1_000;
 
@@ -20,16 +20,18 @@ internal static class AllowedEntries
     public static string Explain(AgentEvent refusal)
     {
         var subject = SafeText.Escape(refusal.Subject);
+        var allow = SwitchFor(refusal.Subject);
         return refusal.Text switch
         {
             nameof(Reach.Signal) => $"The lab refused the application's signal to {subject}, which is outside the lab.",
-            nameof(Reach.FileChange) => $"The lab refused the application's change of {subject}. To allow it, add {SwitchFor(subject)}",
-            _ => $"The lab refused the application's connection to {subject}. To allow it, add {SwitchFor(subject)}",
+            nameof(Reach.FileChange) => $"The lab refused the application's change of {subject}. To allow it, add {allow}",
+            _ => $"The lab refused the application's connection to {subject}. To allow it, add {allow}",
         };
     }
 
     /// <summary>A word that begins with an <c>@</c> would be read as a file of arguments.</summary>
-    private static string SwitchFor(string subject) => $"{Allowance.Switch}{(subject.StartsWith('@') ? '=' : ' ')}{ShellWord.Of(subject)}";
+    public static string SwitchFor(string subject) =>
+        $"{Allowance.Switch}{(subject.StartsWith('@') ? '=' : ' ')}{ShellWord.Of(SafeText.Escape(subject))}";
 
     private static string Read(string text)
     {

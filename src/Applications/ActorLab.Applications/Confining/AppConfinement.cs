@@ -4,7 +4,6 @@ using System.Net;
 using ActorLab.Agent;
 using ActorLab.Cluster;
 using ActorLab.Console;
-using ActorLab.Lab;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;

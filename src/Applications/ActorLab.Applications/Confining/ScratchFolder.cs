@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorLab.Lab;
+using ActorLab.Cluster;
 
 namespace ActorLab.Applications;
 

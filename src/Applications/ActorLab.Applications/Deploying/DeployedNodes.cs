@@ -1,8 +1,11 @@
 using ActorLab.Agent;
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -132,7 +135,7 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
         ];
         if (Application.Request.FailsOnAkkaGaps && judges.Gaps is [var gap, ..])
         {
-            findings.Add(new(AkkaGaps.Name, Basis.Actors, RunVerdict.Broken, gap.Sentence) { At = gap.At, Actor = gap.Actor });
+            findings.Add(new(AkkaGaps.Name, Basis.Actors, VerdictKind.Violated, gap.Sentence) { At = gap.At, Actor = gap.Actor });
         }
 
         return [.. findings];
@@ -182,11 +185,11 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
         var joining = _orchestrator.Take(new(DeployStep.ScaleUp, place), stopped);
         await ((Task)joining).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var host = _orchestrator.Wanted[^1];
-        var (verdict, sentence) = joining.IsCanceled ? (RunVerdict.Undecided, "The run was interrupted.")
-            : await joining.ConfigureAwait(false) ? (RunVerdict.Holds, $"{host} joined after the storm.")
-            : (RunVerdict.Broken, $"{host} was started after the storm, and did not come up.");
+        var (verdict, sentence) = joining.IsCanceled ? (VerdictKind.Undecided, "The run was interrupted.")
+            : await joining.ConfigureAwait(false) ? (VerdictKind.Holds, $"{host} joined after the faults.")
+            : (VerdictKind.Violated, $"{host} was started after the faults, and did not come up.");
         var meanwhile = await Judge(CancellationToken.None).ConfigureAwait(false);
-        return [.. meanwhile.Where(one => one.Verdict == RunVerdict.Broken), new(FreshJoins, Basis.Nodes, verdict, sentence)];
+        return [.. meanwhile.Where(one => one.Verdict == VerdictKind.Violated), new(FreshJoins, Basis.Nodes, verdict, sentence)];
     }
 
     public async ValueTask DisposeAsync()

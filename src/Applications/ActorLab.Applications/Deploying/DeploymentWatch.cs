@@ -1,10 +1,12 @@
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>Measures what planned deployments cost the clients. Safe for any thread.</summary>
-internal sealed class DeploymentWatch(Application application)
+public sealed class DeploymentWatch(Application application)
 {
     public const string Name = "Smooth Deployment";
 
@@ -59,15 +61,15 @@ internal sealed class DeploymentWatch(Application application)
         if (maxAway is not null && !new AppWorkload(application).Reads(isFinal: false).Any() && !(Figures?.Lost > maxLost))
         {
             const string why = "No key can be read: maxAway needs a Set, Counter, Register or Bank.";
-            return [new(Name, Basis.Nodes, RunVerdict.Undecided, why)];
+            return [new(Name, Basis.Nodes, VerdictKind.Undecided, why)];
         }
 
         var limit = Figures?.Lost > maxLost ? $" The description allows {maxLost} to be lost."
             : Figures?.AwaySeconds > maxAway?.TotalSeconds ? $" The description allows {maxAway!.Value.TotalSeconds} s."
             : null;
         return Figures is null
-            ? [new(Name, Basis.Nodes, RunVerdict.NotReached, "No planned deployment ran without another fault.")]
-            : [new(Name, Basis.Nodes, limit is null ? RunVerdict.Holds : RunVerdict.Broken, $"{Figures}.{limit}")];
+            ? [new(Name, Basis.Nodes, VerdictKind.NotJudged, "No planned deployment ran without another fault.")]
+            : [new(Name, Basis.Nodes, limit is null ? VerdictKind.Holds : VerdictKind.Violated, $"{Figures}.{limit}")];
     }
 
     private void Change(Func<DeploymentFigures, DeploymentFigures> change)

@@ -1,7 +1,9 @@
 using ActorLab.Agent;
+using ActorLab.Checking;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -15,8 +17,8 @@ internal sealed class UpgradeJudge(AgentReports reports)
     private RunFinding? _trouble;
 
     public RunFinding Finding => _trouble ?? (_rollouts == 0
-        ? new(Name, Basis.Actors, RunVerdict.NotReached, "No rollout was completed.")
-        : new(Name, Basis.Actors, RunVerdict.Holds, $"{Counted.Of(_rollouts, "rollout")} read {_read:N0} stored events and snapshots."));
+        ? new(Name, Basis.Actors, VerdictKind.NotJudged, "No rollout was completed.")
+        : new(Name, Basis.Actors, VerdictKind.Holds, $"{Counted.Of(_rollouts, "rollout")} read {_read:N0} stored events and snapshots."));
 
     public async Task ReadAll(IRunNodes nodes, DeployStep step, CancellationToken stopped)
     {
@@ -36,9 +38,9 @@ internal sealed class UpgradeJudge(AgentReports reports)
             _read += reading?.Count ?? 0;
             _trouble = reading switch
             {
-                null => new(Name, Basis.Actors, RunVerdict.Undecided, $"{stored.PersistenceId} could not be read. {answer.Sentence}"),
+                null => new(Name, Basis.Actors, VerdictKind.Undecided, $"{stored.PersistenceId} could not be read. {answer.Sentence}"),
                 { Unreadable: { } what } =>
-                    new(Name, Basis.Actors, RunVerdict.Broken, $"The {build} build cannot read {what}.") { At = TraceRing.Now },
+                    new(Name, Basis.Actors, VerdictKind.Violated, $"The {build} build cannot read {what}.") { At = TraceRing.Now },
                 _ => null,
             };
         }

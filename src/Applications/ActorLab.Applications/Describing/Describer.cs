@@ -1,6 +1,6 @@
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -9,13 +9,13 @@ namespace ActorLab.Applications;
 /// <param name="Command">Runs it.</param>
 /// <param name="Draft">Its nodes.</param>
 /// <param name="Survey">What the simulation has shown.</param>
-internal sealed record Described(string File, string Command, Draft Draft, Survey Survey);
+public sealed record Described(string File, string Command, Draft Draft, Survey Survey);
 
 /// <summary>Reads a repository, builds its programs, tries them in the simulation, and writes their description.</summary>
 /// <param name="request">The paths that the user has named, and what every program gets besides.</param>
 /// <param name="remark">Told what is going on.</param>
 /// <param name="stopped">Ends it, and leaves no process.</param>
-internal sealed class Describer(AppRequest request, Action<string> remark, CancellationToken stopped)
+public sealed class Describer(AppRequest request, Action<string> remark, CancellationToken stopped)
 {
     /// <summary>Each guess that does harm costs a new start of the application.</summary>
     private const int MaxRestarts = 5;

@@ -7,7 +7,7 @@ namespace ActorLab.Applications;
 /// <param name="draft">Its nodes.</param>
 /// <param name="survey">Its operations.</param>
 /// <param name="file">The full path that it will have.</param>
-internal sealed class DescriptionText(Draft draft, Survey survey, string file)
+public sealed class DescriptionText(Draft draft, Survey survey, string file)
 {
     public const string Example = "NothingIsLost";
 
@@ -118,7 +118,7 @@ internal sealed class DescriptionText(Draft draft, Survey survey, string file)
     {
         var omissions = new Omissions(survey);
         return omissions.Failures.Select(line => $"Failed: {line}").Concat(draft.Notes).Concat(omissions.NotReached).Distinct()
-            .Select(line => Comment(Lab.Secrets.Hide(line)));
+            .Select(line => Comment(Workbench.Secrets.Hide(line)));
     }
 
     private IEnumerable<string> Services() => survey.Hosts.Select(address => address.Split(':')).Where(parts => parts is [_, "80" or "443"])

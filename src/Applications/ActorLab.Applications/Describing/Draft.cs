@@ -7,7 +7,7 @@ namespace ActorLab.Applications;
 /// <param name="Project">The full path of its project.</param>
 /// <param name="Library">The full path of its dll.</param>
 /// <param name="Count">How many.</param>
-internal sealed record DraftGroup(string Project, string Library, int Count)
+public sealed record DraftGroup(string Project, string Library, int Count)
 {
     public OrderedDictionary<string, Setting> Variables { get; init; } = [];
 
@@ -33,7 +33,7 @@ internal sealed record DraftGroup(string Project, string Library, int Count)
 }
 
 /// <summary>A description without its operations: the nodes and servers that the lab makes of a composition.</summary>
-internal sealed class Draft
+public sealed class Draft
 {
     /// <summary>A smaller cluster has no majority after it has lost a node.</summary>
     private const int MinCluster = 3;

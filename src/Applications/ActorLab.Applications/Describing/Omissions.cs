@@ -1,10 +1,10 @@
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>What failed in a survey, and what it did not reach. The terminal and the description list the same sentences.</summary>
-internal sealed class Omissions(Survey survey)
+public sealed class Omissions(Survey survey)
 {
     /// <summary>If more guesses are left out for one reason, they share a line.</summary>
     private const int MaxAlike = 3;

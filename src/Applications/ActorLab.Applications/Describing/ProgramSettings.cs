@@ -1,12 +1,12 @@
 using System.Data.Common;
 using System.Text.RegularExpressions;
 using ActorLab.Agent;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>The value of a variable in two forms that agree: as the program gets it, and as C# for its description.</summary>
-internal sealed record Setting(string Value, string Code)
+public sealed record Setting(string Value, string Code)
 {
     public static Setting Of(string text) => new(text, CSharpText.Literal(text));
 
@@ -17,7 +17,7 @@ internal sealed record Setting(string Value, string Code)
 /// <param name="composition">Says which hosts are servers.</param>
 /// <param name="nodes">The first node of each program, by its host name.</param>
 /// <param name="given">What the command line adds for every program.</param>
-internal sealed partial class ProgramSettings(Composition composition, IReadOnlyDictionary<string, string> nodes, AppRequest given)
+public sealed partial class ProgramSettings(Composition composition, IReadOnlyDictionary<string, string> nodes, AppRequest given)
 {
     public const string Postgres = "Postgres", Redis = "Redis";
 

@@ -6,7 +6,7 @@ namespace ActorLab.Applications;
 [JsonDerivedType(typeof(Stop), "stop")]
 [JsonDerivedType(typeof(Fork), "fork")]
 [JsonDerivedType(typeof(Debug), "debug")]
-internal abstract record Breakpoint
+public abstract record Breakpoint
 {
     /// <summary>The run ends, and its sentence says what the nodes are doing.</summary>
     /// <param name="At">When it ends.</param>

@@ -9,16 +9,16 @@ namespace ActorLab.Applications;
 [JsonDerivedType(typeof(StormJob), "storm")]
 [JsonDerivedType(typeof(SurveyJob), "survey")]
 [JsonDerivedType(typeof(TestJob), "test")]
-internal abstract record Job;
+public abstract record Job;
 
 /// <summary>Asks for the list of all tests.</summary>
-internal sealed record ListTestsJob : Job;
+public sealed record ListTestsJob : Job;
 
 /// <summary>Says that later jobs are for a new build, which has the same packages. It has no answer.</summary>
-internal sealed record ReloadJob(Application Application) : Job;
+public sealed record ReloadJob(Application Application) : Job;
 
 /// <summary>Asks for one simulated run.</summary>
-internal abstract record RunJob(long Seed) : Job
+public abstract record RunJob(long Seed) : Job
 {
     /// <summary>Null for a run that needs no report.</summary>
     public ReportOrder? Report { get; init; }
@@ -30,7 +30,7 @@ internal abstract record RunJob(long Seed) : Job
 }
 
 /// <summary>Asks for one storm on a cluster. The answer is a <see cref="StormOutcome"/>.</summary>
-internal sealed record StormJob(long Seed, StormOptions Options) : RunJob(Seed)
+public sealed record StormJob(long Seed, StormOptions Options) : RunJob(Seed)
 {
     /// <summary>Null to draw it from the seed.</summary>
     [JsonConverter(typeof(AsFaultJson<Storm>))]
@@ -38,7 +38,7 @@ internal sealed record StormJob(long Seed, StormOptions Options) : RunJob(Seed)
 }
 
 /// <summary>Asks for one schedule of one test. The answer is a <see cref="TestOutcome"/>.</summary>
-internal sealed record TestJob(long Seed, string Test, Scheduling Scheduling) : RunJob(Seed)
+public sealed record TestJob(long Seed, string Test, Scheduling Scheduling) : RunJob(Seed)
 {
     /// <summary>Whether the test's clock shows the real date.</summary>
     public bool BeginsToday { get; init; }
@@ -54,7 +54,7 @@ internal sealed record TestJob(long Seed, string Test, Scheduling Scheduling) : 
 }
 
 /// <summary>What a worker examines beside a run. Each of these costs time, so most runs go without.</summary>
-internal enum Inspection
+public enum Inspection
 {
     None,
 
@@ -68,7 +68,7 @@ internal enum Inspection
 /// <summary>Asks for the report of a run.</summary>
 /// <param name="Folder">Where the report goes.</param>
 /// <param name="Command">The command that makes the same run again.</param>
-internal sealed record ReportOrder(string Folder, string Command)
+public sealed record ReportOrder(string Folder, string Command)
 {
     /// <summary>Whether the story of a storm listens to the probes, and so can follow causes and name lines of code.</summary>
     public bool NamesLines { get; init; } = true;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorLab.Cluster;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 

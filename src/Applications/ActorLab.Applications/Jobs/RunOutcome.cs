@@ -1,11 +1,11 @@
 using System.Text.Json.Serialization;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
 /// <summary>What came of a <see cref="RunJob"/>.</summary>
-internal abstract record RunOutcome([property: JsonConverter(typeof(RecordJson))] TestRecord Record)
+public abstract record RunOutcome([property: JsonConverter(typeof(RecordJson))] TestRecord Record)
 {
     /// <summary>A file with a line for each step; null if none was written.</summary>
     public string? Steps { get; init; }
@@ -26,7 +26,7 @@ internal abstract record RunOutcome([property: JsonConverter(typeof(RecordJson))
 }
 
 /// <summary>What came of a <see cref="StormJob"/>.</summary>
-internal sealed record StormOutcome(TestRecord Record) : RunOutcome(Record)
+public sealed record StormOutcome(TestRecord Record) : RunOutcome(Record)
 {
     /// <summary>Null for a run that held and has no report.</summary>
     [JsonConverter(typeof(AsFaultJson<Storm>))]
@@ -40,7 +40,7 @@ internal sealed record StormOutcome(TestRecord Record) : RunOutcome(Record)
 }
 
 /// <summary>What came of a <see cref="TestJob"/>. Only the record is filled in if the test did not run to its end.</summary>
-internal sealed record TestOutcome(TestRecord Record) : RunOutcome(Record)
+public sealed record TestOutcome(TestRecord Record) : RunOutcome(Record)
 {
     /// <summary>Null unless the test's framework has skipped it.</summary>
     public string? SkipReason { get; init; }

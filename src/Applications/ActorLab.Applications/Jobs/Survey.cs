@@ -5,12 +5,12 @@ namespace ActorLab.Applications;
 /// <summary>Asks for one run without faults that tries all guesses of the agents. The answer is a <see cref="Survey"/>.</summary>
 /// <param name="Orders">For each program, by its path.</param>
 /// <param name="LeftOut">The guesses that earlier runs have ruled out or seen to break a judge, which are not sent again.</param>
-internal sealed record SurveyJob(Dictionary<string, GuessOrder> Orders, Tried[] LeftOut) : Job;
+public sealed record SurveyJob(Dictionary<string, GuessOrder> Orders, Tried[] LeftOut) : Job;
 
 /// <summary>A guess, and how the nodes of its program took it.</summary>
 /// <param name="Program">Its path.</param>
 /// <param name="Guess">It becomes an operation unless it has a <see cref="Guess.WhyNot"/>.</param>
-internal sealed record Tried(string Program, Guess Guess)
+public sealed record Tried(string Program, Guess Guess)
 {
     /// <summary>Each status, or class of an answer, once.</summary>
     public string[] Answers { get; init; } = [];
@@ -38,7 +38,7 @@ internal sealed record Tried(string Program, Guess Guess)
 /// <summary>What came of a <see cref="SurveyJob"/>.</summary>
 /// <param name="Guesses">All that were found.</param>
 /// <param name="Hosts">The addresses that the application has tried in vain.</param>
-internal sealed record Survey(Tried[] Guesses, string[] Hosts)
+public sealed record Survey(Tried[] Guesses, string[] Hosts)
 {
     /// <summary>Why the application does not start, or does not keep running by itself; null if it does.</summary>
     public string? Trouble { get; init; }

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using ActorLab.Agent;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
@@ -14,14 +15,14 @@ namespace ActorLab.Applications;
 /// <param name="FixedIn">Null if no version has the fix.</param>
 /// <param name="AkkaGaps">See <see cref="AppRequest.FailsOnAkkaGaps"/>.</param>
 /// <param name="Postgres">See <see cref="AppRequest.UsesPostgres"/>.</param>
-internal sealed record KnownBug(
+public sealed record KnownBug(
     string Name, string App, string Has, string Symptom, string? FixedIn = null, bool AkkaGaps = false, bool Postgres = false)
 {
     private const int MaxListBytes = 1 << 20;
 
     private static readonly JsonSerializerOptions Strict = new(AgentJson.Options) { RespectRequiredConstructorParameters = true };
 
-    public bool Explains(TestRecord run) => run.Verdict == RunVerdict.Broken && run.Sentence.Contains(Symptom, StringComparison.Ordinal);
+    public bool Explains(TestRecord run) => run.Verdict == VerdictKind.Violated && run.Sentence.Contains(Symptom, StringComparison.Ordinal);
 
     /// <exception cref="BadInput">It is not such a list, or lacks one of the names.</exception>
     public static List<KnownBug> Read(string path, string[] names)

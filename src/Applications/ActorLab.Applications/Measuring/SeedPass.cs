@@ -1,6 +1,8 @@
 using System.Diagnostics;
+using ActorLab.Checking;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -8,7 +10,7 @@ namespace ActorLab.Applications;
 /// <param name="Records">In the order in which they ran.</param>
 /// <param name="First">The time until the first verdict.</param>
 /// <param name="Heap">The worker's live bytes after half of the seeds, and after all.</param>
-internal sealed record SeedPass(List<TestRecord> Records, TimeSpan First, List<long> Heap)
+public sealed record SeedPass(List<TestRecord> Records, TimeSpan First, List<long> Heap)
 {
     /// <exception cref="CommandFailed">A run has cost the worker.</exception>
     public static async Task<SeedPass> Of(IWorkerSource source, List<int> seeds, CancellationToken stopped)
@@ -20,7 +22,7 @@ internal sealed record SeedPass(List<TestRecord> Records, TimeSpan First, List<l
         {
             var measuresHeap = place == seeds.Count / 2 || place == seeds.Count - 1;
             var outcome = await Run(seed, measuresHeap ? Inspection.Heap : Inspection.None).ConfigureAwait(false);
-            if (outcome is { IsLast: true, Record.Verdict: RunVerdict.Undecided })
+            if (outcome is { IsLast: true, Record.Verdict: VerdictKind.Undecided })
             {
                 throw new CommandFailed(outcome.Record.Sentence);
             }

@@ -1,11 +1,12 @@
 using ActorLab.Agent;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Inspection;
 
 namespace ActorLab.Applications;
 
 /// <summary>A moment at which a cluster decides something.</summary>
-internal enum Moment
+public enum Moment
 {
     /// <summary>A resolver marks members as down.</summary>
     Decision,
@@ -18,7 +19,7 @@ internal enum Moment
 /// <summary>Makes sense of what an application's agents tell, in real or simulated processes. Safe for any thread.</summary>
 /// <param name="nodes">How many there are.</param>
 /// <param name="nameOf">The node with a remoting port.</param>
-internal sealed class AgentReports(int nodes, Func<string, string> nameOf)
+public sealed class AgentReports(int nodes, Func<string, string> nameOf)
 {
     private const int MaxKept = 200, MaxDenied = 20, MaxLives = 20_000;
 

@@ -1,13 +1,14 @@
 using ActorLab.Agent;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Inspection;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>The lab's faults as they apply to an application, whose messages the lab sees only as packets.</summary>
-internal static class AppFaults
+public static class AppFaults
 {
     /// <summary>
     /// Faults go at the pace of the application's own cluster. About half of the cuts and pauses last long enough for its resolver to

@@ -2,15 +2,15 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorLab.Agent;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Inspection;
-using ActorLab.Lab;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
 /// <summary>The processes of an application in one lab: how each starts, and what its agent is told.</summary>
-internal sealed class AppNodes(Application application) : INodePrograms
+public sealed class AppNodes(Application application) : INodePrograms
 {
     private readonly ConcurrentDictionary<string, string> _replaced = [];
     private DataFolder _folder = null!;
@@ -161,8 +161,9 @@ internal sealed class AppNodes(Application application) : INodePrograms
 
         var how = trouble is not null ? $"{char.ToLowerInvariant(trouble[0])}{trouble[1..].TrimEnd('.')}"
             : $"it exited with code {node.ExitCode}{(last.Length > 0 ? $" after printing \"{last[2..]}\"" : "")}";
-        return RefusalCauses.FirstOf(Refusals()) is { } refusal
-            ? RefusalCauses.WithCause($"{name}: {how}{advice.Line}.{advice.Remedy}", refusal)
+        var refusals = Refusals();
+        return RefusalCauses.FirstOf(refusals) is not null
+            ? RefusalCauses.WithCause($"{name}: {how}{advice.Line}.{advice.Remedy}", refusals)
             : $"{name}: {how}{advice.Line}.{advice.Remedy ?? StartAdvice.General}";
     }
 

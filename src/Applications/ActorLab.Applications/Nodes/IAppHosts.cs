@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 

@@ -2,14 +2,15 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using ActorLab.Agent;
 using ActorLab.Cluster;
-using ActorLab.Lab;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>
 /// Reads what an application's processes print: the agents' events, and the few lines that explain an end. Safe for any thread.
 /// </summary>
-internal sealed class ProcessOutput : IDisposable
+public sealed class ProcessOutput : IDisposable
 {
     /// <summary>How .NET begins the lines of an exception that ends a process, and of its causes.</summary>
     private const string Unhandled = "Unhandled exception. ", Inner = " ---> ";

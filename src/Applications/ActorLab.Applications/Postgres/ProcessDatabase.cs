@@ -3,12 +3,12 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using ActorLab.Agent;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 
 /// <summary>The lab's PostgreSQL for one run on processes. Each node has its own port of the bridge, which tells them apart.</summary>
-internal sealed class ProcessDatabase : IDisposable
+public sealed class ProcessDatabase : IDisposable
 {
     private readonly Dictionary<string, Socket> _listeners = [];
     private readonly PostgresProcess _server;

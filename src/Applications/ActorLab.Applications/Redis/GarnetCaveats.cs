@@ -1,4 +1,6 @@
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -39,12 +41,12 @@ internal sealed class GarnetCaveats
             return revised with { CutShort = result.CutShort is null ? null : result.CutShort + note };
         }
 
-        var outcome = result.Verdict == RunVerdict.Holds ? "" : $" {result.Sentence}";
-        return revised with { CutShort = $"{StandIn}, and {_difference}, so the run cannot be judged.{outcome}" };
+        var outcome = result.Verdict == VerdictKind.Holds ? "" : $" {result.Sentence}";
+        return revised with { CutShort = $"{StandIn}, and {_difference}, so the run cannot be checked.{outcome}" };
 
         RunFinding Revise(RunFinding finding)
         {
-            if (finding.Verdict != RunVerdict.Broken)
+            if (finding.Verdict != VerdictKind.Violated)
             {
                 return finding;
             }
@@ -52,7 +54,7 @@ internal sealed class GarnetCaveats
             // A check of the history may date its failure at the start of an operation that met the difference later.
             return _difference is null || (finding.Basis != Basis.Clients && finding.At < _differedAt - result.Began)
                 ? finding with { Sentence = finding.Sentence + note }
-                : finding with { Verdict = RunVerdict.Undecided, At = null };
+                : finding with { Verdict = VerdictKind.Undecided, At = null };
         }
     }
 }

@@ -1,5 +1,7 @@
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -10,7 +12,7 @@ namespace ActorLab.Applications;
 /// <param name="command">The command that has asked for this, for the report.</param>
 /// <param name="view">Shows the result.</param>
 /// <param name="stopped">Ends the run that is under way.</param>
-internal sealed class KeptReplay(StormFile file, WorkerPool pool, string root, string command, ISearchView view, CancellationToken stopped)
+public sealed class KeptReplay(StormFile file, WorkerPool pool, string root, string command, ISearchView view, CancellationToken stopped)
 {
     private const string Changed = "the application, its packages, .NET or the lab has changed since";
 
@@ -21,7 +23,7 @@ internal sealed class KeptReplay(StormFile file, WorkerPool pool, string root, s
 
     /// <param name="breakpoint">Null to run it to its end.</param>
     /// <param name="schedules">How many other schedules are tried if the steps have changed.</param>
-    public Task<RunVerdict> Run(Breakpoint? breakpoint, int schedules) => file.App.Subject is Subject.Tests { Name: { } test }
+    public Task<VerdictKind> Run(Breakpoint? breakpoint, int schedules) => file.App.Subject is Subject.Tests { Name: { } test }
         ? RunTest(test, breakpoint, schedules)
         : RunStorm(breakpoint, schedules);
 
@@ -44,7 +46,7 @@ internal sealed class KeptReplay(StormFile file, WorkerPool pool, string root, s
         return new(file.Seed, Options) { Storm = file.Storm, Report = _report };
     }
 
-    private async Task<RunVerdict> RunStorm(Breakpoint? breakpoint, int schedules)
+    private async Task<VerdictKind> RunStorm(Breakpoint? breakpoint, int schedules)
     {
         var job = StormJob() with { Breakpoint = breakpoint };
         StormOutcome? outcome = null;
@@ -70,7 +72,7 @@ internal sealed class KeptReplay(StormFile file, WorkerPool pool, string root, s
         return await SearchAgain(record, new SeedSearch(pool, request, view, stopped)).ConfigureAwait(false);
     }
 
-    private async Task<RunVerdict> RunTest(string test, Breakpoint? breakpoint, int schedules)
+    private async Task<VerdictKind> RunTest(string test, Breakpoint? breakpoint, int schedules)
     {
         var scheduling = _schedules.SchedulingOf(file.Seed) with { FirstCome = file.FirstCome };
         var job = new TestJob(file.Seed, test, scheduling) { Report = _report, Breakpoint = breakpoint, NeedsWarmUp = true };
@@ -80,7 +82,7 @@ internal sealed class KeptReplay(StormFile file, WorkerPool pool, string root, s
             record = await RecordOf(async () => await worker.Do(job, stopped).ConfigureAwait(false)).ConfigureAwait(false);
         }
 
-        if (record.Verdict == RunVerdict.Broken || IsFinal(record, breakpoint))
+        if (record.Verdict == VerdictKind.Violated || IsFinal(record, breakpoint))
         {
             return Show(record);
         }
@@ -101,16 +103,16 @@ internal sealed class KeptReplay(StormFile file, WorkerPool pool, string root, s
         var record = TestRecord.NotMade(pool.Source.Application.Name, file.Seed, command, "");
         var trouble = await SimulationTrouble.Of(async () => record = (await run().ConfigureAwait(false)).Record, stopped)
             .ConfigureAwait(false);
-        return record.Verdict == RunVerdict.Undecided
+        return record.Verdict == VerdictKind.Undecided
             ? pool.Source.Logs.Keep(record with { Sentence = trouble ?? record.Sentence }, _report.Folder)
             : record;
     }
 
     /// <summary>Whether other schedules would add nothing: the run took the file's steps, or did not come to its end.</summary>
     private bool IsFinal(TestRecord record, Breakpoint? breakpoint) =>
-        record.TraceHash == file.TraceHash || record is { Verdict: RunVerdict.Undecided, Judges.Count: 0 } || breakpoint is not null;
+        record.TraceHash == file.TraceHash || record is { Verdict: VerdictKind.Undecided, Judges.Count: 0 } || breakpoint is not null;
 
-    private RunVerdict Show(TestRecord record)
+    private VerdictKind Show(TestRecord record)
     {
         view.Show(record);
         view.ShowStory(record);
@@ -118,7 +120,7 @@ internal sealed class KeptReplay(StormFile file, WorkerPool pool, string root, s
         return record.Verdict;
     }
 
-    private async Task<RunVerdict> SearchAgain(TestRecord changed, ISeedSearch search)
+    private async Task<VerdictKind> SearchAgain(TestRecord changed, ISeedSearch search)
     {
         if (changed.Folder is not null)
         {
@@ -127,8 +129,9 @@ internal sealed class KeptReplay(StormFile file, WorkerPool pool, string root, s
 
         await search.Run(spread: null).ConfigureAwait(false);
         var verdicts = search.Records.Select(one => one.Verdict).ToList();
-        var undecided = verdicts.Count(verdict => verdict == RunVerdict.Undecided);
-        view.Warn($"It fails under {verdicts.Count(verdict => verdict == RunVerdict.Broken)} of {Counted.Of(verdicts.Count, "schedule")}."
+        var undecided = verdicts.Count(verdict => verdict == VerdictKind.Undecided);
+        view.Warn(
+            $"It fails under {verdicts.Count(verdict => verdict == VerdictKind.Violated)} of {Counted.Of(verdicts.Count, "schedule")}."
             + (undecided == 0 ? "" : $" It is undecided under {undecided}, for the reason above."));
         return verdicts.Worst();
     }

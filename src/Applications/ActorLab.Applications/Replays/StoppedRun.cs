@@ -2,7 +2,7 @@ using System.Text.Json;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
 
 namespace ActorLab.Applications;
 
@@ -12,7 +12,7 @@ namespace ActorLab.Applications;
 /// </summary>
 /// <param name="pool">Its workers.</param>
 /// <param name="job">The whole run, without a report.</param>
-internal sealed class StoppedRun(WorkerPool pool, StormJob job) : IAkkaSurvey
+public sealed class StoppedRun(WorkerPool pool, StormJob job) : IAkkaSurvey
 {
     private readonly Dictionary<(TimeSpan, string), StormOutcome> _asked = [];
 

@@ -1,9 +1,9 @@
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 
 /// <summary>Shows a <see cref="SeedSearch"/> to the user while it runs.</summary>
-internal interface ISearchView
+public interface ISearchView
 {
     void Progress(string text);
 

@@ -2,13 +2,13 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using ActorLab.Agent;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
 
 /// <summary>A joined machine's part in the searches of its lab. It runs only the application that its own user has named.</summary>
-internal sealed class JoinedSearch(WorkerPool pool)
+public sealed class JoinedSearch(WorkerPool pool)
 {
     private readonly RepeatCheck _repeats = new(pool.Source.Logs);
 

@@ -1,4 +1,4 @@
-using ActorLab.Lab;
+using ActorLab.Checking;
 
 namespace ActorLab.Applications;
 
@@ -26,7 +26,7 @@ internal sealed class RepeatCheck(WorkerLogs logs)
 
         var compared = job with { Inspection = Inspection.Repeatability };
         var first = await run(compared).ConfigureAwait(false);
-        if (first.Record.Verdict != RunVerdict.Holds)
+        if (first.Record.Verdict != VerdictKind.Holds)
         {
             return first;
         }

@@ -2,14 +2,14 @@ using System.Security.Cryptography;
 using System.Text;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>A <c>run.json</c> can come from anybody, and replaying it builds and runs the code that it names.</summary>
 /// <param name="cache">The user's own folder, where the lab notes the files that it wrote.</param>
-internal sealed class ReplayConsent(string cache)
+public sealed class ReplayConsent(string cache)
 {
     public static ReplayConsent OfUser => new(RuntimeCache.Usual);
 

@@ -1,10 +1,11 @@
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
 /// <summary>What the runs of a search have reached together, and how that grew.</summary>
-internal sealed class SearchCoverage
+public sealed class SearchCoverage
 {
     /// <summary>Fewer runs than this say nothing of whether more would help.</summary>
     private const int MinQuietRuns = 50;
@@ -12,7 +13,7 @@ internal sealed class SearchCoverage
     private static readonly (string Part, string What)[] Parts =
     [
         ("members", "states of members"), ("shards", "reactions of sharding"), ("singletons", "reactions of singletons"),
-        ("messages", "kinds of message"), ("claims", "claims"),
+        ("messages", "kinds of message"), ("claims", "conditions of Always and Sometimes"),
     ];
 
     /// <summary>Each state, with the number of runs that it took.</summary>
@@ -25,7 +26,7 @@ internal sealed class SearchCoverage
     public TestRecord Add(TestRecord record)
     {
         _runs++;
-        var claims = record.Judges.Where(judge => UnreachedClaims.IsClaim(judge) && judge.Verdict == RunVerdict.Holds);
+        var claims = record.Judges.Where(judge => UnreachedClaims.IsClaim(judge) && judge.Verdict == VerdictKind.Holds);
         foreach (var state in (record.Simulation?.Reached ?? []).Concat(claims.Select(judge => $"claims: {judge.Name}")))
         {
             _reached.TryAdd(state, _runs);
@@ -48,7 +49,7 @@ internal sealed class SearchCoverage
         var last = _reached.Values.DefaultIfEmpty().Max();
         var quiet = _runs - last;
         return $"{string.Join(", ", counts)}. " + (quiet >= Math.Max(MinQuietRuns, last)
-            ? $"The last {quiet:N0} reached nothing new: other faults or operations will find more than further seeds."
-            : $"Run {last:N0} still reached something new, so more seeds may find more.");
+            ? $"The last {quiet:N0} reached nothing new: other faults or operations will find more than further runs."
+            : $"Run {last:N0} still reached something new, so more runs may find more.");
     }
 }

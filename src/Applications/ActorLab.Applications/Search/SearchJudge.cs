@@ -1,4 +1,5 @@
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 
@@ -11,7 +12,7 @@ internal static class SearchJudge
     /// <returns>Why runs that all held are undecided together; null if they are not.</returns>
     public static string? Of(IReadOnlyList<TestRecord> records, bool needsFault, bool needsClaims = true)
     {
-        if (records.Count == 0 || records.Any(record => record.Verdict != RunVerdict.Holds))
+        if (records.Count == 0 || records.Any(record => record.Verdict != VerdictKind.Holds))
         {
             return null;
         }
@@ -21,7 +22,7 @@ internal static class SearchJudge
         var unanswered = records.Sum(record => (long)record.Operations.CalmUnanswered);
         var hadEffect = records.Any(record => record.Faults.Any(fault => fault.DidBite));
         var finding = needsFault && !hadEffect ? Silence.NoFault : Silence.JudgeAnswers(calm, unanswered, hadFaults);
-        var scope = records.Count > 1 ? $", over {records.Count:N0} seeds" : "";
+        var scope = records.Count > 1 ? $", over {records.Count:N0} runs" : "";
         return finding is not null ? $"{finding.Name}{scope}: {finding.Sentence}"
             : needsClaims ? UnreachedClaims.In(records.SelectMany(record => record.Judges))
             : null;

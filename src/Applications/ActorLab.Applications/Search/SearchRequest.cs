@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -9,7 +10,7 @@ namespace ActorLab.Applications;
 /// <param name="Seed">The first seed.</param>
 /// <param name="Runs">How many seeds; of tests, for each test.</param>
 /// <param name="Root">The folder of all reports.</param>
-internal abstract record SearchRequest(AppRequest App, long Seed, int Runs, string Root)
+public abstract record SearchRequest(AppRequest App, long Seed, int Runs, string Root)
 {
     public int Threads { get; init; } = 1;
 
@@ -47,7 +48,7 @@ internal abstract record SearchRequest(AppRequest App, long Seed, int Runs, stri
 }
 
 /// <summary>What <c>lab simulate --app</c> was asked for.</summary>
-internal sealed record ClusterRequest(AppRequest App, StormOptions Options, long Seed, int Runs, string Root)
+public sealed record ClusterRequest(AppRequest App, StormOptions Options, long Seed, int Runs, string Root)
     : SearchRequest(App, Seed, Runs, Root)
 {
     public int? Nodes { get; init; }

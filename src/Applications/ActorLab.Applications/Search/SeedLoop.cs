@@ -1,9 +1,9 @@
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 
 /// <summary>Shares work between this machine and those that have joined a lab. The unit names one piece of it, for messages.</summary>
-internal delegate Task ShareWork(SpreadWork work, string unit, SpreadWorker here, CancellationToken stopped);
+public delegate Task ShareWork(SpreadWork work, string unit, SpreadWorker here, CancellationToken stopped);
 
 /// <summary>What a <see cref="SeedLoop"/> does with each seed.</summary>
 internal interface ISeedWork

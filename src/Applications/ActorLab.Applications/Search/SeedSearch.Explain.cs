@@ -1,32 +1,33 @@
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 
 /// <content>What follows the search: confirming a failure, and keeping its report.</content>
-internal sealed partial class SeedSearch
+public sealed partial class SeedSearch
 {
     /// <summary>Confirms, shrinks and reports the worst run. A search of one seed gets a report even if it holds.</summary>
     private async Task Explain()
     {
         var worst = Records.MaxBy(record => record.Verdict);
-        if (worst is null || (worst.Verdict == RunVerdict.Holds && request.Runs > 1))
+        if (worst is null || (worst.Verdict == VerdictKind.Holds && request.Runs > 1))
         {
             return;
         }
 
-        if (worst.Verdict == RunVerdict.Broken)
+        if (worst.Verdict == VerdictKind.Violated)
         {
             await ExplainFailure(worst).ConfigureAwait(false);
             return;
         }
 
         // A node that keeps throwing may only be saying no. Its story lets the user decide that.
-        var needsStory = worst.WasJudged() && worst.Judges.Any(one => one is { Name: Recovery.Name, Verdict: RunVerdict.Undecided });
+        var needsStory = worst.WasJudged() && worst.Judges.Any(one => one is { Name: Recovery.Name, Verdict: VerdictKind.Undecided });
         if (needsStory)
         {
             worst = await ReportWithLines(worst).ConfigureAwait(false);
         }
-        else if (worst.Verdict == RunVerdict.Holds || worst.WasJudged())
+        else if (worst.Verdict == VerdictKind.Holds || worst.WasJudged())
         {
             // A run that left the simulation, or did not repeat, is not run again for its report.
             worst = await Report(worst.Seed, namesLines: false).ConfigureAwait(false);
@@ -79,7 +80,7 @@ internal sealed partial class SeedSearch
     private async Task ExplainFailure(TestRecord first)
     {
         // Until one failure is confirmed, none counts: they may all come from what earlier runs left in a process.
-        var failed = Records.Where(record => record.Verdict == RunVerdict.Broken).ToList();
+        var failed = Records.Where(record => record.Verdict == VerdictKind.Violated).ToList();
         foreach (var record in failed)
         {
             _records[record.Seed] = Repeatability.Unconfirmed(record);
@@ -89,7 +90,7 @@ internal sealed partial class SeedSearch
         view.Remark($"seed {seed} fails; running it again, for its trace");
         var job = Reported(seed);
         var confirmed = await Confirm(_failures.GetValueOrDefault(seed) ?? new(first), job).ConfigureAwait(false);
-        if (confirmed.Record.Verdict == RunVerdict.Broken)
+        if (confirmed.Record.Verdict == VerdictKind.Violated)
         {
             foreach (var record in failed)
             {
@@ -100,7 +101,7 @@ internal sealed partial class SeedSearch
         _records[seed] = WithLogs(Kept(confirmed));
         view.Show(_records[seed]);
         view.ShowStory(_records[seed]);
-        if (confirmed is { Storm: { } storm, Record: { Verdict: RunVerdict.Broken, Folder: not null } }
+        if (confirmed is { Storm: { } storm, Record: { Verdict: VerdictKind.Violated, Folder: not null } }
             && request.ShrinkTime > TimeSpan.Zero && await Shrink(_records[seed], storm).ConfigureAwait(false) is { } shrunk)
         {
             _records[seed] = shrunk;
@@ -120,7 +121,7 @@ internal sealed partial class SeedSearch
     /// <summary>After an interrupted search, saves the worst run. If all held, it saves the one that was under way.</summary>
     private void KeepAfter(string trouble)
     {
-        var worst = Records.Where(record => record.Verdict != RunVerdict.Holds).MaxBy(record => record.Verdict);
+        var worst = Records.Where(record => record.Verdict != VerdictKind.Holds).MaxBy(record => record.Verdict);
         if (worst is null)
         {
             var seed = request.Seed + Records.TakeWhile((record, at) => record.Seed == request.Seed + at).Count();
@@ -150,7 +151,7 @@ internal sealed partial class SeedSearch
     }
 
     private TestRecord WithLogs(TestRecord record) =>
-        record.Verdict == RunVerdict.Undecided ? pool.Source.Logs.Keep(record, FolderFor(record.Seed)) : record;
+        record.Verdict == VerdictKind.Undecided ? pool.Source.Logs.Keep(record, FolderFor(record.Seed)) : record;
 
     private string FolderFor(long seed) => TestFolder.For(request.Root, Application.Name, seed);
 
@@ -188,7 +189,7 @@ internal sealed partial class SeedSearch
             difference = Repeatability.Difference(found, again);
         }
 
-        if (difference is not null && again.Record.Verdict == RunVerdict.Broken)
+        if (difference is not null && again.Record.Verdict == VerdictKind.Violated)
         {
             view.Remark(difference);
             var last = await pool.DoFresh(job with { Report = null }, stopped).ConfigureAwait(false);

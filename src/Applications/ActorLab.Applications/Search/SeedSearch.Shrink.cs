@@ -1,11 +1,12 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 
 /// <content>Makes a confirmed failure short, and finds its decisive step. Both together get the time of <c>--shrink-time</c>.</content>
-internal sealed partial class SeedSearch
+public sealed partial class SeedSearch
 {
     /// <summary>Saves how far the shrinking has come; null before it has begun.</summary>
     private Func<TestRecord>? _keepShortest;
@@ -34,7 +35,7 @@ internal sealed partial class SeedSearch
         var job = JobOf(smallest) with { Report = new(folder, StormFile.CommandIn(folder)) };
         if (!outcomes.TryGetValue(smallest.ToJson(), out var found)
             || await Confirm(found, job).ConfigureAwait(false)
-                is not { Record: { Verdict: RunVerdict.Broken, Folder: not null } } confirmed)
+                is not { Record: { Verdict: VerdictKind.Violated, Folder: not null } } confirmed)
         {
             return null;
         }
@@ -62,7 +63,7 @@ internal sealed partial class SeedSearch
     {
         if (trial is null)
         {
-            view.Warn("Shrinking was cut short, so the story and the replay are those of the whole run.");
+            view.Warn("Shrinking was cut short, so the trace and the replay are those of the whole run.");
             return whole;
         }
 
@@ -70,7 +71,7 @@ internal sealed partial class SeedSearch
         var record = trial.Record with { Folder = folder };
         var replay = StormFile.Save(record, request, smallest);
         view.Warn($"Shrinking was cut short, on the way from {storm.Size()} to {smallest.Size()}. "
-            + "The story is that of the whole run, and the replay tells the shorter one.");
+            + "The trace is that of the whole run, and the replay shows the shorter one.");
         return whole with { Shorter = new(smallest.CountFaults(), folder), Replay = replay };
     }
 

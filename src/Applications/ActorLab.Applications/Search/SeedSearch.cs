@@ -1,11 +1,13 @@
 using System.Diagnostics;
 using ActorLab.Agent;
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>A search that gives a record for each seed.</summary>
-internal interface ISeedSearch
+public interface ISeedSearch
 {
     /// <summary>The runs so far, in the order of their seeds.</summary>
     IReadOnlyList<TestRecord> Records { get; }
@@ -16,7 +18,7 @@ internal interface ISeedSearch
 }
 
 /// <summary>The search of a cluster: many storms, and then the confirmation, shrinking and report of one that failed.</summary>
-internal sealed partial class SeedSearch(WorkerPool pool, ClusterRequest request, ISearchView view, CancellationToken stopped)
+public sealed partial class SeedSearch(WorkerPool pool, ClusterRequest request, ISearchView view, CancellationToken stopped)
     : ISeedSearch, ISeedWork
 {
     /// <summary>The steps of a failure are kept for its confirmation, but only those of the first few.</summary>
@@ -58,11 +60,11 @@ internal sealed partial class SeedSearch(WorkerPool pool, ClusterRequest request
             : await _repeats.Do(job, one => pool.Do(one, stopped)).ConfigureAwait(false);
         lock (_gate)
         {
-            if (outcome.Record.Verdict == RunVerdict.Broken && _failures.Count < MaxKeptFailures)
+            if (outcome.Record.Verdict == VerdictKind.Violated && _failures.Count < MaxKeptFailures)
             {
                 _failures[seed] = outcome;
             }
-            else if (outcome.Record.Verdict == RunVerdict.Holds && isOnly)
+            else if (outcome.Record.Verdict == VerdictKind.Holds && isOnly)
             {
                 _unrepeated = outcome;
             }
@@ -123,7 +125,7 @@ internal sealed partial class SeedSearch(WorkerPool pool, ClusterRequest request
 
         foreach (var record in Records)
         {
-            _records[record.Seed] = record with { Verdict = RunVerdict.Undecided, Sentence = _doubt };
+            _records[record.Seed] = record with { Verdict = VerdictKind.Undecided, Sentence = _doubt };
         }
     }
 }

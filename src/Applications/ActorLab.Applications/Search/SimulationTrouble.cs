@@ -4,7 +4,7 @@ using ActorLab.Seeded;
 namespace ActorLab.Applications;
 
 /// <summary>What can keep a simulation from reaching a verdict.</summary>
-internal static class SimulationTrouble
+public static class SimulationTrouble
 {
     /// <summary>Does the work, and returns the sentence that says why it did not finish; null if it did.</summary>
     public static async Task<string?> Of(Func<Task> work, CancellationToken stopped)

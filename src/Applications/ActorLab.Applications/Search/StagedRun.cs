@@ -1,4 +1,4 @@
-using ActorLab.Lab;
+using ActorLab.Checking;
 
 namespace ActorLab.Applications;
 
@@ -17,7 +17,7 @@ internal static class StagedRun
     /// <param name="stopped">Leaves the report as it is.</param>
     public static async Task Add(StormOutcome reported, StormJob job, WorkerPool pool, ISearchView view, CancellationToken stopped)
     {
-        if (reported.Record is not { Verdict: RunVerdict.Broken, Folder: not null } record)
+        if (reported.Record is not { Verdict: VerdictKind.Violated, Folder: not null } record)
         {
             return;
         }

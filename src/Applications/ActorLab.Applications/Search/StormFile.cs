@@ -1,9 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -15,7 +16,7 @@ namespace ActorLab.Applications;
 /// <param name="Storm">Null for a test.</param>
 /// <param name="Recovery">What <c>--recovery</c> said.</param>
 /// <param name="TraceHash">The hash of its steps, under the build that made it.</param>
-internal sealed record StormFile(
+public sealed record StormFile(
     [property: JsonPropertyName(StormFile.FormatField)] int Format,
     AppRequest App, int? Nodes, long Seed, Storm? Storm, TimeSpan? Recovery, string? TraceHash)
 {
@@ -107,7 +108,7 @@ internal sealed record StormFile(
 
             if (!file.HasApplication() || !file.HasSchedule() || !file.HasStormIfNeeded())
             {
-                throw new JsonException("It lacks its application or its storm, or has a time below 0.");
+                throw new JsonException("It lacks its application or its fault schedule, or has a time below 0.");
             }
 
             var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;

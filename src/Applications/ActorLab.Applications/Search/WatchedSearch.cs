@@ -1,10 +1,11 @@
+using ActorLab.Checking;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 
 /// <summary>Searches an application again whenever it has been saved. Its workers stay, and the last failure is tried first.</summary>
-internal sealed class WatchedSearch(ClusterRequest request, ISearchView view, CancellationToken stopped) : IDisposable
+public sealed class WatchedSearch(ClusterRequest request, ISearchView view, CancellationToken stopped) : IDisposable
 {
     /// <summary>Other code takes other steps, so the storm of the last failure gets a few schedules.</summary>
     private const int Schedules = 4;
@@ -96,7 +97,7 @@ internal sealed class WatchedSearch(ClusterRequest request, ISearchView view, Ca
             Records = search.Records;
         }
 
-        var kept = Records.FirstOrDefault(record => record is { Verdict: RunVerdict.Broken, Replay: not null });
+        var kept = Records.FirstOrDefault(record => record is { Verdict: VerdictKind.Violated, Replay: not null });
         _lastFailure = kept is null ? null : (StormFile.Load(kept.Replay!), Path.GetDirectoryName(kept.Replay)!);
     }
 
@@ -114,7 +115,7 @@ internal sealed class WatchedSearch(ClusterRequest request, ISearchView view, Ca
         {
             try
             {
-                if ((await _pool!.Do(new StormJob(seed, options), stopped).ConfigureAwait(false)).Record.Verdict == RunVerdict.Broken)
+                if ((await _pool!.Do(new StormJob(seed, options), stopped).ConfigureAwait(false)).Record.Verdict == VerdictKind.Violated)
                 {
                     var command = StormFile.CommandIn(folder);
                     return request with { Options = options, Seed = seed, Runs = 1, ShrinkTime = TimeSpan.Zero, Command = command };

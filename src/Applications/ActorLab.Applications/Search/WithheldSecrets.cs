@@ -1,7 +1,7 @@
 using System.Text.Json;
 using ActorLab.Console;
-using ActorLab.Lab;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -10,7 +10,7 @@ namespace ActorLab.Applications;
 /// a random name that the file has.
 /// </summary>
 /// <param name="cache">The user's own folder.</param>
-internal sealed class WithheldSecrets(string cache)
+public sealed class WithheldSecrets(string cache)
 {
     public static WithheldSecrets OfUser => new(RuntimeCache.Usual);
 

@@ -1,8 +1,10 @@
+using ActorLab.Checking;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Inspection;
-using ActorLab.Lab;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -33,7 +35,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         var record = RecordOf(_cluster?.Redis?.Caveats.Apply(result) ?? result);
         return new StormOutcome(record)
         {
-            Storm = record.Verdict == RunVerdict.Holds && run.Job.Report is null ? null : storm,
+            Storm = record.Verdict == VerdictKind.Holds && run.Job.Report is null ? null : storm,
             Rows = _rows,
             Answers = _answers,
         };
@@ -84,7 +86,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
 
     private RunResult CutShortBy(Exception trouble)
     {
-        Seq<RunFinding> found = trouble is Escaped { Judge: { } by } ? [new(by, Basis.Actors, RunVerdict.Broken, trouble.Message)] : [];
+        Seq<RunFinding> found = trouble is Escaped { Judge: { } by } ? [new(by, Basis.Actors, VerdictKind.Violated, trouble.Message)] : [];
         var result = new RunResult(_began ?? long.MaxValue, new History([]), [], 0, null, found)
         {
             CutShort = trouble is CannotSimulate or Escaped or Console.CommandFailed

@@ -1,8 +1,8 @@
 using ActorLab.Agent;
 using ActorLab.Cluster;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 

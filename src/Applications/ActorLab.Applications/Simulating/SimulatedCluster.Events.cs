@@ -1,8 +1,9 @@
 using ActorLab.Agent;
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -118,7 +119,7 @@ internal sealed partial class SimulatedCluster
             var isExcused = node.Cause is not null || node.HasTroubledStart
                 || Database?.Bridge.Faults.HaveSpoiledStartOf(node.Name) == true;
             Mishap ??= isExcused ? null
-                : new(AppJudges.KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{node.Name} {how}.") { At = TraceRing.Now };
+                : new(AppJudges.KeepRunning, Basis.Nodes, VerdictKind.Violated, $"{node.Name} {how}.") { At = TraceRing.Now };
             var (startedAt, backoff) = _restarts[node.Name];
             _world.After(backoff.Ended(_world.Now, node.Cause is null ? _world.Now - startedAt : TimeSpan.MaxValue), _world.Driver, () =>
             {

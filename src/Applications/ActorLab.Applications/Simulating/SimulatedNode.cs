@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorLab.Agent;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;

@@ -1,6 +1,6 @@
 using ActorLab.Agent;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;

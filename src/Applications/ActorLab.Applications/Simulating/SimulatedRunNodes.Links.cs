@@ -1,8 +1,8 @@
 using ActorLab.Agent;
 using ActorLab.Core;
 using ActorLab.Inspection;
-using ActorLab.Lab;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 

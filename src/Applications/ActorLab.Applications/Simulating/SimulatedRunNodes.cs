@@ -1,8 +1,9 @@
 using ActorLab.Agent;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Inspection;
-using ActorLab.Lab;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 

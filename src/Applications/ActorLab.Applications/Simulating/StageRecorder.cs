@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorLab.Agent;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;

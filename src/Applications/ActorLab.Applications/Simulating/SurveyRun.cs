@@ -1,7 +1,9 @@
 using System.Text.RegularExpressions;
 using ActorLab.Agent;
+using ActorLab.Checking;
 using ActorLab.Cluster;
-using ActorLab.Lab;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -262,7 +264,7 @@ internal sealed partial class SurveyRun(SurveyJob job)
     /// <returns>What each judge says that has broken since the last call.</returns>
     private string[] NewlyBroken() =>
     [
-        .. _cluster.Reports.Judges.JudgeCluster(TraceRing.Now).Where(one => one.Verdict == RunVerdict.Broken && _broken.Add(one.Name))
+        .. _cluster.Reports.Judges.JudgeCluster(TraceRing.Now).Where(one => one.Verdict == VerdictKind.Violated && _broken.Add(one.Name))
             .Select(one => $"{one.Name} breaks. {one.Sentence}"),
     ];
 

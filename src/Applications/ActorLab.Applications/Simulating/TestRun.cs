@@ -1,9 +1,11 @@
 using System.Text.RegularExpressions;
+using ActorLab.Checking;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Seeded;
-using static ActorLab.Lab.ReportPart;
+using ActorLab.Workbench;
+using static ActorLab.Workbench.ReportPart;
 
 namespace ActorLab.Applications;
 
@@ -54,7 +56,7 @@ internal sealed partial class TestRun(SimulatedRun run, TestJob job, Subject.Tes
     {
         if (thrown is null)
         {
-            return run.Undecided($"The test passed after {Counted.Of(run.World.Log.Count, "step")}.") with { Verdict = RunVerdict.Holds };
+            return run.Undecided($"The test passed after {Counted.Of(run.World.Log.Count, "step")}.") with { Verdict = VerdictKind.Holds };
         }
 
         if (thrown is TestSkipped)
@@ -66,7 +68,7 @@ internal sealed partial class TestRun(SimulatedRun run, TestJob job, Subject.Tes
         var ending = thrown is TestFailed { Kind: { Length: > 0 } kind } ? $"threw {kind}" : "failed";
         return run.Undecided($"The test {ending}{LineOf(thrown)}: {message}") with
         {
-            Verdict = RunVerdict.Broken,
+            Verdict = VerdictKind.Violated,
             Failure = TestProcesses.Title,
             FailedAtSeconds = Math.Round(run.World.Now.TotalSeconds, 3),
         };

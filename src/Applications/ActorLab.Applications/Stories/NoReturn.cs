@@ -3,11 +3,11 @@ namespace ActorLab.Applications;
 /// <summary>How many runs still fail when they follow the failing one up to a time, and go on under other seeds.</summary>
 /// <param name="At">Microseconds from the start of the storm.</param>
 /// <param name="Failed">How many of them.</param>
-internal sealed record Fork(long At, int Failed);
+public sealed record Fork(long At, int Failed);
 
 /// <summary>Where a failure was decided.</summary>
 /// <param name="Forks">By time. The first is at the start of the storm.</param>
-internal sealed record NoReturn(IReadOnlyList<Fork> Forks)
+public sealed record NoReturn(IReadOnlyList<Fork> Forks)
 {
     public const int Seeds = 6;
 

@@ -1,6 +1,8 @@
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 

@@ -1,5 +1,6 @@
-using ActorLab.Lab;
+using ActorLab.Inspection;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 

@@ -1,6 +1,6 @@
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 

@@ -1,7 +1,7 @@
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Seeded;
-using static ActorLab.Lab.ReportPart;
+using ActorLab.Workbench;
+using static ActorLab.Workbench.ReportPart;
 
 namespace ActorLab.Applications;
 
@@ -28,7 +28,7 @@ internal static class StoryReport
     {
         List<(double, double)> points = [.. noReturn.Forks.Select(fork => (rows.Count(row => row.At < fork.At), fork.Failed))];
         var plot = new Plot(
-            Axis.UpTo("lines of the story that are followed", rows.Count), Axis.UpTo($"of {NoReturn.Seeds} schedules", NoReturn.Seeds),
+            Axis.UpTo("lines of the trace that are followed", rows.Count), Axis.UpTo($"of {NoReturn.Seeds} schedules", NoReturn.Seeds),
             [new Series("still fail", Marker.Dot, points)], []);
         return points.Count < 2 ? Empty : Plots(plot with { IsWide = true });
     }

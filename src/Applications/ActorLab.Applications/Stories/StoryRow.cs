@@ -6,7 +6,7 @@ namespace ActorLab.Applications;
 /// <summary>One line of an application's story.</summary>
 /// <param name="At">Microseconds from the start of the storm.</param>
 /// <param name="Text">A clause.</param>
-internal sealed record StoryRow(long At, string Text)
+public sealed record StoryRow(long At, string Text)
 {
     /// <summary>The lines of the user's code that it names.</summary>
     public IReadOnlyList<SourceLine> Sources { get; init; } = [];
@@ -34,4 +34,4 @@ internal sealed record StoryRow(long At, string Text)
 /// <param name="Text">A clause, for a line that has no message to draw.</param>
 /// <param name="Acts">The line's own act, and then those that are folded into it. A client's call has none.</param>
 /// <param name="Remark">What became of the line's message or event; null if there is nothing to add.</param>
-internal sealed record StageAction(string Node, string Text, IReadOnlyList<Act> Acts, string? Remark = null);
+public sealed record StageAction(string Node, string Text, IReadOnlyList<Act> Acts, string? Remark = null);

@@ -1,7 +1,8 @@
 using System.Runtime.InteropServices;
 using ActorLab.Agent;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 

@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using ActorLab.Agent;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 

@@ -1,9 +1,9 @@
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>The files of <c>src/Browser/Web</c> that a report's stage and the live page share.</summary>
-internal static class WebFiles
+public static class WebFiles
 {
     /// <param name="path">Such as <c>akka/stage.js</c>.</param>
     public static string Read(string path)

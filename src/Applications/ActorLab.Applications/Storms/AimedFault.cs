@@ -1,10 +1,10 @@
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
 /// <summary>What an <see cref="AimedFault"/> does.</summary>
-internal enum AimedAction
+public enum AimedAction
 {
     /// <summary>Ends all cuts.</summary>
     Heal,
@@ -22,7 +22,7 @@ internal enum AimedAction
 /// <param name="Delay">How long after the moment it strikes.</param>
 /// <param name="Does">What it does.</param>
 /// <param name="For">How long a crash or a cut lasts.</param>
-internal sealed record AimedFault(TimeSpan From, Moment When, TimeSpan Delay, AimedAction Does, TimeSpan For)
+public sealed record AimedFault(TimeSpan From, Moment When, TimeSpan Delay, AimedAction Does, TimeSpan For)
 {
     /// <summary>Waits for the moment, and strikes. <paramref name="struck"/> gets a clause that says what it followed.</summary>
     public async Task Strike(AgentReports reports, Set<NodeId> nodes, IFaultTarget target, Action<string> struck, CancellationToken stopped)

@@ -5,7 +5,7 @@ namespace ActorLab.Applications;
 /// <summary>The switches that shape the schedules of a search.</summary>
 /// <param name="Strategy">Null if the seeds take the strategies in turn.</param>
 /// <param name="Stall">What <c>--stall</c> says; null if it is not given.</param>
-internal sealed record ScheduleOptions(Strategy? Strategy = null, TimeSpan? Stall = null)
+public sealed record ScheduleOptions(Strategy? Strategy = null, TimeSpan? Stall = null)
 {
     /// <inheritdoc cref="Scheduling.MaxStall"/>
     public TimeSpan MaxStall => Stall ?? Scheduling.UsualStall;

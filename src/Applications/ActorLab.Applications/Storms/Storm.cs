@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -11,7 +11,7 @@ namespace ActorLab.Applications;
 /// <param name="Plan">The faults that strike at a time.</param>
 /// <param name="Aims">The faults that wait for a moment.</param>
 /// <param name="Operations">What the clients ask until the healing.</param>
-internal sealed record Storm(long Seed, TimeSpan Time, FaultPlan Plan, Seq<AimedFault> Aims, Seq<ScheduledOperation> Operations)
+public sealed record Storm(long Seed, TimeSpan Time, FaultPlan Plan, Seq<AimedFault> Aims, Seq<ScheduledOperation> Operations)
 {
     /// <summary>Whether a new node must be able to join at the end.</summary>
     public bool AddsFreshNode { get; init; }

@@ -1,12 +1,13 @@
 using System.Text.Json.Serialization;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>The switches that shape every storm of a search. For each null, the seed or the application's settings decide.</summary>
 /// <param name="Faults">What <c>--faults</c> says.</param>
-internal sealed record StormOptions(string Faults)
+public sealed record StormOptions(string Faults)
 {
     private const int UpgradeRate = 4;
 
@@ -49,8 +50,10 @@ internal sealed record StormOptions(string Faults)
         var wide = asked.Find(FaultTable.WideName);
         var faults = new FaultList(asked.Host, [.. asked.Named.Where(one => one != wide)], hasScenario ? null : asked.NamedBeforeAll);
         var rate = Rate ?? (application.Older is null ? default(int?) : UpgradeRate);
+
+        // Named faults are drawn whether or not the worker has seen a journal, so that a seed always means the same ones.
         var storm = wide is null || hasScenario
-            ? StormGenerator.Draw(faults, application with { MayHaveJournal = true }, seed, time, patience, rate) // as released
+            ? StormGenerator.Draw(faults, application with { MayHaveJournal = true }, seed, time, patience, rate)
             : WideStorms.Draw(faults, application, seed, time, patience, rate);
         var plan = FaultPlanner.Merge(given, [.. storm.Plan.Schedule, .. Upgrade(application, seed, time)], time);
         return storm with { Plan = plan, AddsFreshNode = storm.AddsFreshNode || faults.Named.Any(one => one.Fault.IsDeployment) };

@@ -1,5 +1,6 @@
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Applications;
 
@@ -33,7 +34,7 @@ internal sealed partial class StormShrinker
         foreach (var some in all.Chunk(Threads).TakeWhile(_ => !_over.IsCancellationRequested))
         {
             var records = await Task.WhenAll(some.Select(one => RunOnce(one.Storm))).ConfigureAwait(false);
-            var first = Array.FindIndex(records, record => record.Verdict == RunVerdict.Broken && record.Failure == _record.Failure);
+            var first = Array.FindIndex(records, record => record.Verdict == VerdictKind.Violated && record.Failure == _record.Failure);
             if (first >= 0)
             {
                 (_smallest, _record) = (some[first].Storm, records[first]);

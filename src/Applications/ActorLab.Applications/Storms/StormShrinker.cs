@@ -1,5 +1,6 @@
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -92,7 +93,7 @@ internal sealed partial class StormShrinker(Storm storm, TestRecord failed, Func
     /// </summary>
     private async Task TryBlamedKeysAlone(CancellationToken over)
     {
-        var blamed = _smallest.Operations.Where(one => KeyOf(one) is { } key && _record.Sentence.Contains(key, StringComparison.Ordinal));
+        var blamed = _smallest.Operations.Where(one => KeyOf(one) is { } key && key == _record.FailedKey);
         var trial = _smallest with { Operations = [.. blamed] };
         if (!trial.Operations.IsEmpty && trial.Operations.Count < _smallest.Operations.Count && !over.IsCancellationRequested)
         {

@@ -1,11 +1,11 @@
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>The tests that a team knows to be flaky or not simulated. Each line is a name, or a comment after <c>#</c>.</summary>
-internal sealed class KnownTests(IReadOnlySet<string> names)
+public sealed class KnownTests(IReadOnlySet<string> names)
 {
     public const string FileName = "known-flaky.txt";
 

@@ -1,12 +1,13 @@
 using System.Diagnostics;
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 
 /// <summary>
 /// The <see cref="TestSearch"/> of one test, with its result as a record for each seed. <c>--test</c> and replays show it in that form.
 /// </summary>
-internal sealed class MethodSearch(IWorkerSource source, SuiteRequest request, ISearchView view, CancellationToken stopped) : ISeedSearch
+public sealed class MethodSearch(IWorkerSource source, SuiteRequest request, ISearchView view, CancellationToken stopped) : ISeedSearch
 {
     private readonly SortedDictionary<long, TestRecord> _records = [];
     private readonly SearchCoverage _coverage = new();
@@ -71,7 +72,7 @@ internal sealed class MethodSearch(IWorkerSource source, SuiteRequest request, I
     {
         var report = new ReportOrder(FolderFor(held.Job.Seed), request.CommandFor(held.Job.Seed));
         var again = (await worker.Do(held.Job with { Report = report }).ConfigureAwait(false)).Record;
-        if (again.Verdict == RunVerdict.Holds)
+        if (again.Verdict == VerdictKind.Holds)
         {
             return again;
         }
@@ -93,7 +94,7 @@ internal sealed class MethodSearch(IWorkerSource source, SuiteRequest request, I
             _shown = TestRecord.NotMade(Name, request.Seed, request.CommandFor(request.Seed), $"It is skipped: {_verdict.Sentence}");
         }
 
-        _shown ??= _verdict?.Confirmed ?? _records.Values.FirstOrDefault(record => record.Verdict != RunVerdict.Holds);
+        _shown ??= _verdict?.Confirmed ?? _records.Values.FirstOrDefault(record => record.Verdict != VerdictKind.Holds);
         if (_shown is null && trouble is not null)
         {
             var seed = request.Seed + _records.Keys.Count(IsAsked);
@@ -102,12 +103,12 @@ internal sealed class MethodSearch(IWorkerSource source, SuiteRequest request, I
 
         // The search makes some runs for its own sake: the plain one, and those that tell a flaky test from one that always fails.
         var keepsFailures = request.End == SearchEnd.Never;
-        foreach (var record in Records.Where(one => !IsAsked(one.Seed) || (one.Verdict != RunVerdict.Holds && !keepsFailures)))
+        foreach (var record in Records.Where(one => !IsAsked(one.Seed) || (one.Verdict != VerdictKind.Holds && !keepsFailures)))
         {
             _records.Remove(record.Seed);
         }
 
-        if (_shown is { Verdict: RunVerdict.Undecided })
+        if (_shown is { Verdict: VerdictKind.Undecided })
         {
             _shown = source.Logs.Keep(_shown, FolderFor(_shown.Seed));
         }
@@ -124,10 +125,10 @@ internal sealed class MethodSearch(IWorkerSource source, SuiteRequest request, I
         var record = trial.Outcome.Record;
         if (trial.IsSkipped)
         {
-            return record with { Verdict = RunVerdict.Holds }; // it has passed the plain run, and an assumption excludes this one
+            return record with { Verdict = VerdictKind.Holds }; // it has passed the plain run, and an assumption excludes this one
         }
 
-        if (record.Verdict != RunVerdict.Broken || _verdict?.Verdict == RunVerdict.Broken)
+        if (record.Verdict != VerdictKind.Violated || _verdict?.Verdict == VerdictKind.Violated)
         {
             return record;
         }
@@ -160,7 +161,7 @@ internal sealed class MethodSearch(IWorkerSource source, SuiteRequest request, I
             view.Warn(line);
         }
 
-        if (_shown is { Verdict: RunVerdict.Broken })
+        if (_shown is { Verdict: VerdictKind.Violated })
         {
             view.ShowStory(_shown);
             view.ShowReplay(_shown);

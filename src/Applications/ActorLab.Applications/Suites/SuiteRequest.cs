@@ -1,7 +1,7 @@
 namespace ActorLab.Applications;
 
 /// <summary>What <c>lab simulate --tests</c> or <c>--test</c> was asked for.</summary>
-internal sealed record SuiteRequest(AppRequest App, ScheduleOptions Schedules, long Seed, int Runs, string Root)
+public sealed record SuiteRequest(AppRequest App, ScheduleOptions Schedules, long Seed, int Runs, string Root)
     : SearchRequest(App, Seed, Runs, Root)
 {
     /// <summary>The seed of the plain run, which is in first-come order. Every other schedule is drawn from its distance to this.</summary>
@@ -16,7 +16,7 @@ internal sealed record SuiteRequest(AppRequest App, ScheduleOptions Schedules, l
 }
 
 /// <summary>When the search of one test ends before it has run all its seeds.</summary>
-internal enum SearchEnd
+public enum SearchEnd
 {
     /// <summary>When the test has failed every time, has crashed its worker, or cannot be simulated.</summary>
     WhenHopeless,

@@ -10,7 +10,7 @@ namespace ActorLab.Applications;
 /// <param name="request">What was asked for.</param>
 /// <param name="judged">Told each verdict, and how many tests have one now. One call at a time.</param>
 /// <param name="stopped">Ends the runs that are under way, with their processes.</param>
-internal sealed class SuiteSearch(IWorkerSource source, SuiteRequest request, Action<TestVerdict, int> judged, CancellationToken stopped)
+public sealed class SuiteSearch(IWorkerSource source, SuiteRequest request, Action<TestVerdict, int> judged, CancellationToken stopped)
 {
     /// <summary>A test with fewer schedules than this is over before a second worker has compiled it.</summary>
     private const int MinSharedRuns = 50;

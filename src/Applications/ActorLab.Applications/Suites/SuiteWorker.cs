@@ -1,5 +1,6 @@
 using ActorLab.Agent;
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
@@ -42,7 +43,7 @@ internal sealed class SuiteWorker(IWorkerSource source, CancellationToken stoppe
         {
             Renew();
             var record = TestRecord.NotMade(job.Test, job.Seed, job.Report?.Command ?? "", e.Message);
-            return e.IsCrashOfProgram ? new(record with { Verdict = RunVerdict.Broken }) { HasCrashed = true } : new(record);
+            return e.IsCrashOfProgram ? new(record with { Verdict = VerdictKind.Violated }) { HasCrashed = true } : new(record);
         }
     }
 

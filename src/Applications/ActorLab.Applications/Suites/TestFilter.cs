@@ -8,7 +8,7 @@ namespace ActorLab.Applications;
 /// <summary>
 /// An expression as for <c>dotnet test --filter</c>, such as <c>Category=Fast&amp;(Name~Order|FullyQualifiedName!~Slow)</c>.
 /// </summary>
-internal sealed class TestFilter
+public sealed class TestFilter
 {
     private const int MaxLetters = 100_000, MaxDepth = 100;
     private const string Special = @"\()&|=!~";

@@ -1,5 +1,7 @@
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Seeded;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -144,7 +146,7 @@ internal sealed partial class TestSearch
 
         // A test that always fails must do so in the first run of a process too, or else what it left in .NET is to blame.
         var record = (await team.Witness.Do(job with { Report = report, NeedsWarmUp = isFlaky }).ConfigureAwait(false)).Record;
-        if (record.Verdict != RunVerdict.Broken)
+        if (record.Verdict != VerdictKind.Violated)
         {
             if (record.Folder is not null)
             {

@@ -1,9 +1,10 @@
 using System.Text.Json.Serialization;
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 
-internal enum TestStatus
+public enum TestStatus
 {
     Stable,
     Skipped,
@@ -17,7 +18,7 @@ internal enum TestStatus
 /// <param name="Class">With its namespace.</param>
 /// <param name="Status">Its row in the table.</param>
 /// <param name="Sentence">Why it fails, was skipped or was not simulated. For a stable test, how much was judged.</param>
-internal sealed record TestVerdict(string Name, string Class, TestStatus Status, string Sentence)
+public sealed record TestVerdict(string Name, string Class, TestStatus Status, string Sentence)
 {
     public int Schedules { get; init; }
 
@@ -49,17 +50,17 @@ internal sealed record TestVerdict(string Name, string Class, TestStatus Status,
     public double Seconds { get; init; }
 
     /// <summary>Null for a test that was skipped.</summary>
-    public RunVerdict? Verdict => Status switch
+    public VerdictKind? Verdict => Status switch
     {
-        TestStatus.Stable => RunVerdict.Holds,
+        TestStatus.Stable => VerdictKind.Holds,
         TestStatus.Skipped => null,
-        TestStatus.NotSimulated => RunVerdict.Undecided,
-        _ => RunVerdict.Broken,
+        TestStatus.NotSimulated => VerdictKind.Undecided,
+        _ => VerdictKind.Violated,
     };
 
     /// <summary>What it adds to the verdict of the whole. A known flaky test has passed some schedules, as was expected of it.</summary>
     [JsonIgnore]
-    public RunVerdict Counts => !IsKnown ? Verdict ?? RunVerdict.NotReached
-        : Status == TestStatus.Flaky ? RunVerdict.Holds
-        : RunVerdict.NotReached;
+    public VerdictKind Counts => !IsKnown ? Verdict ?? VerdictKind.NotJudged
+        : Status == TestStatus.Flaky ? VerdictKind.Holds
+        : VerdictKind.NotJudged;
 }

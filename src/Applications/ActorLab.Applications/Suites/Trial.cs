@@ -1,4 +1,4 @@
-using ActorLab.Lab;
+using ActorLab.Checking;
 
 namespace ActorLab.Applications;
 
@@ -6,11 +6,11 @@ namespace ActorLab.Applications;
 internal sealed record Trial(TestJob Job, TestOutcome Outcome)
 {
     /// <summary>A test that skips itself under some schedules, by an assumption for example, is as green as one that passes.</summary>
-    public bool Passes => Outcome.Record.Verdict == RunVerdict.Holds || IsSkipped;
+    public bool Passes => Outcome.Record.Verdict == VerdictKind.Holds || IsSkipped;
 
     public bool IsSkipped => Outcome.SkipReason is not null;
 
-    public bool Fails => Outcome.Record.Verdict == RunVerdict.Broken;
+    public bool Fails => Outcome.Record.Verdict == VerdictKind.Violated;
 
     public bool IsUndecided => !Passes && !Fails;
 

@@ -1,12 +1,13 @@
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 using Serilog;
 
 namespace ActorLab.Applications;
 
 /// <summary>The processes of an application, with the spare ones.</summary>
-internal sealed class AppRunNodes(
+public sealed class AppRunNodes(
     Supervisor supervisor, NodeSurvey survey, NodeClient client, FaultPlans faults, ILogger log, AppNodes app, IEnumerable<string> spares)
     : ProcessRunNodes(supervisor, survey, client, faults), IAppHosts
 {

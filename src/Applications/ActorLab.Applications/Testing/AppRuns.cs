@@ -1,7 +1,10 @@
 using ActorLab.Agent;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -58,7 +61,7 @@ internal static class AppRuns
         var finalChecks = nodes.Application.Workloads.Where(one => one.Kind == WorkloadKind.Check).Select(one => one.Name).ToList();
         return MissingServers.Apply(result with { Findings = [.. result.Findings.Select(WithBuilds)] }, nodes.ServersOutside, finalChecks);
 
-        RunFinding WithBuilds(RunFinding finding) => finding.Verdict == RunVerdict.Broken && request.UpgradeFrom is { } older
+        RunFinding WithBuilds(RunFinding finding) => finding.Verdict == VerdictKind.Violated && request.UpgradeFrom is { } older
             ? finding with { Sentence = $"From {older} to {request.Apps[0]}. {finding.Sentence}" }
             : finding;
     }
@@ -128,12 +131,12 @@ internal static class AppRuns
 
         if (application.Workloads.Count == 0 && application.Demands.Scenario.Length == 0)
         {
-            yield return "The operations only asked for membership. Whether the application itself answers takes a description to judge.";
+            yield return "The operations only asked for membership. To check whether the application itself answers, add a description.";
         }
 
         if (new AppWorkload(application).HasOnlyOwn)
         {
-            yield return "No judge reads what the operations return, so lost or wrong data goes unseen: add a workload such as Set.";
+            yield return "No check reads what the operations return, so lost or wrong data goes unseen: add a workload such as Set.";
         }
     }
 }

@@ -1,8 +1,9 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Inspection;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -13,7 +14,7 @@ namespace ActorLab.Applications;
 /// <param name="catalogue">The scenarios of this program. Every lab needs them, although this one runs none.</param>
 /// <param name="store">What <c>--store</c> says: its kind, and PostgreSQL's connection string.</param>
 /// <param name="warn">Shows what cannot wait for the verdict.</param>
-internal sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (string Kind, string? Postgres) store, Action<string> warn)
+public sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (string Kind, string? Postgres) store, Action<string> warn)
     : ITester
 {
     private readonly List<JudgeRow> _judged = [];

@@ -1,6 +1,9 @@
 using ActorLab.Agent;
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -8,7 +11,7 @@ namespace ActorLab.Applications;
 /// While a known gap leaves two instances of an actor, no answer can be trusted. So a history that fails is judged again, with the
 /// outcomes of that time unknown. Whatever is still wrong then has another cause.
 /// </summary>
-internal static class GapExcuses
+public static class GapExcuses
 {
     /// <param name="result">A run that has ended.</param>
     /// <param name="judges">Those of its history.</param>
@@ -42,11 +45,11 @@ internal static class GapExcuses
         RunFinding Excuse(RunFinding first, RunFinding second)
         {
             var gap = $"{overlaps[0].Cause} {first.Sentence}";
-            return second.Verdict == RunVerdict.Broken
+            return second.Verdict == VerdictKind.Violated
                 ? second
                 : (staysBroken ? first : second) with { Sentence = $"A known gap of Akka: {gap}", KnownGap = gap };
         }
     }
 
-    private static bool IsWrongAnswer(RunFinding finding) => finding is { Verdict: RunVerdict.Broken, Evidence: not null };
+    private static bool IsWrongAnswer(RunFinding finding) => finding is { Verdict: VerdictKind.Violated, Evidence: not null };
 }

@@ -1,7 +1,8 @@
 using ActorLab.Agent;
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -23,7 +24,7 @@ internal static class MissingServers
     public static RunResult Apply(RunResult result, IEnumerable<string> addresses, params IReadOnlyList<string> finalChecks)
     {
         var needed = addresses.Where(address => !RefusalCauses.IsTelemetry(address)).ToList();
-        if (needed.Count == 0 || result.Verdict == RunVerdict.Holds)
+        if (needed.Count == 0 || result.Verdict == VerdictKind.Holds)
         {
             return result;
         }
@@ -34,7 +35,7 @@ internal static class MissingServers
         var lacks = $"The application may only lack {string.Join(" and ", needed.Take(3))}, which is not part of the lab."
             + (needed.Exists(RedisAddress.IsUsual) ? $" lab simulate {AppRequest.Redis} gives it a Redis." : "");
         var doubted = result with { Findings = [.. result.Findings.Select(Doubt)] };
-        return doubted.Verdict == RunVerdict.Undecided && result.CutShort is null && (result.Failure is not null || isUnavailable)
+        return doubted.Verdict == VerdictKind.Undecided && result.CutShort is null && (result.Failure is not null || isUnavailable)
             ? doubted with { CutShort = $"{lacks} {result.Sentence}" }
             : doubted;
 
@@ -43,8 +44,8 @@ internal static class MissingServers
             var followsFault = firstFault is not null && !(finding.At < firstFault);
             var isExplained = OfCrashes.Contains(finding.Name) || finalChecks.Contains(finding.Name)
                 || (OfAnswers.Contains(finding.Name) && (isUnavailable || !followsFault));
-            return finding.Verdict == RunVerdict.Broken && isExplained
-                ? finding with { Verdict = RunVerdict.Undecided, At = null }
+            return finding.Verdict == VerdictKind.Violated && isExplained
+                ? finding with { Verdict = VerdictKind.Undecided, At = null }
                 : finding;
         }
     }

@@ -1,5 +1,8 @@
 using ActorLab.Agent;
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -11,19 +14,19 @@ internal static class RefusalDoubts
 {
     public static RunResult Apply(RunResult result, IReadOnlyList<AgentEvent> refusals)
     {
-        if (RefusalCauses.FirstOf(refusals) is not { } first || result.Verdict == RunVerdict.Holds)
+        if (RefusalCauses.FirstOf(refusals) is not { } first || result.Verdict == VerdictKind.Holds)
         {
             return result;
         }
 
         var doubted = result with { Findings = [.. result.Findings.Select(Doubt)] };
-        return doubted.Verdict == RunVerdict.Broken
+        return doubted.Verdict == VerdictKind.Violated
             ? doubted
-            : doubted with { CutShort = RefusalCauses.WithCause(result.Sentence, first) };
+            : doubted with { CutShort = RefusalCauses.WithCause(result.Sentence, refusals) };
 
         RunFinding Doubt(RunFinding finding) =>
-            finding.Verdict == RunVerdict.Broken && !IsOfPlacement(finding.Name) && !WasComplete(finding)
-                ? finding with { Verdict = RunVerdict.Undecided, At = null }
+            finding.Verdict == VerdictKind.Violated && !IsOfPlacement(finding.Name) && !WasComplete(finding)
+                ? finding with { Verdict = VerdictKind.Undecided, At = null }
                 : finding;
 
         // Other findings are about a time that begins at their moment. An answer that is wrong may have been under way for a while.
@@ -38,9 +41,9 @@ internal static class RefusalDoubts
     /// <param name="verdict">Of a running lab.</param>
     /// <param name="refusals">All so far.</param>
     public static LiveVerdict Apply(LiveVerdict verdict, IReadOnlyList<AgentEvent> refusals) =>
-        verdict.Verdict == RunVerdict.Broken && !IsOfPlacement(verdict.Name)
+        verdict.Verdict == VerdictKind.Violated && !IsOfPlacement(verdict.Name)
             && RefusalCauses.FirstOf(refusals) is { } first && first.At <= verdict.At
-            ? verdict with { Verdict = RunVerdict.Undecided, Sentence = RefusalCauses.WithCause(verdict.Sentence, first) }
+            ? verdict with { Verdict = VerdictKind.Undecided, Sentence = RefusalCauses.WithCause(verdict.Sentence, refusals) }
             : verdict;
 
     private static bool IsOfPlacement(string check) => check is SingleInstanceJudge.Name or ShardIdJudge.Name;

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 
@@ -7,7 +7,7 @@ namespace ActorLab.Applications;
 /// A shard region registers up to some seconds after its node is up. Operations that come sooner put all shards on the first node,
 /// and leave the faults of the other nodes nothing to strike.
 /// </summary>
-internal static class RegionWait
+public static class RegionWait
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);

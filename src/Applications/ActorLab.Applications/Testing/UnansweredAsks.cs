@@ -1,6 +1,9 @@
 using ActorLab.Agent;
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -14,7 +17,7 @@ internal static class UnansweredAsks
         var all = reports.ConvertAll(one => one.Report);
 
         // The calm part of a run may be short, and does not outweigh a run in which most were answered.
-        if (result.Verdict != RunVerdict.Holds || !ProgramRequests.AreMostlyUnanswered(all))
+        if (result.Verdict != VerdictKind.Holds || !ProgramRequests.AreMostlyUnanswered(all))
         {
             return result;
         }
@@ -27,7 +30,7 @@ internal static class UnansweredAsks
         // Faults excuse a few losses, but not those of a program that has never had an answer.
         var isExcused = all.Exists(report => report.IsAnswered) && CalmOperations.Disturbances(result.Faults).Any();
         return Silence.AreTooMany(asked, unanswered, isExcused)
-            ? result.With([new(ProgramRequests.Name, Basis.Nodes, RunVerdict.Undecided, ProgramRequests.Explain(calm))])
+            ? result.With([new(ProgramRequests.Name, Basis.Nodes, VerdictKind.Undecided, ProgramRequests.Explain(calm))])
             : result;
 
         HistoryOperation AsOperation((string Node, AskReport Report) one) => new(

@@ -1,5 +1,7 @@
 using ActorLab.Agent;
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
@@ -14,7 +16,7 @@ internal static class UnreachedClaims
     public static string? In(IEnumerable<JudgeRow> findings)
     {
         var unreached = findings.Where(judge => IsClaim(judge) || judge.Name is UpgradeJudge.Name or AppJudges.EnoughAnswers)
-            .GroupBy(judge => judge.Name).Where(same => same.All(judge => judge.Verdict == RunVerdict.NotReached))
+            .GroupBy(judge => judge.Name).Where(same => same.All(judge => judge.Verdict == VerdictKind.NotJudged))
             .Select(same => $"{same.Key}: {same.First().Sentence}").ToList();
         return unreached.Count == 0 ? null : $"{string.Join(' ', unreached)} Try more runs, a longer time or other faults.";
     }

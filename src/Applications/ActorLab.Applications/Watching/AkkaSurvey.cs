@@ -1,11 +1,13 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Inspection;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Applications;
 
 /// <summary>Asks the nodes about their actor systems.</summary>
-internal sealed class AkkaSurvey(NodeSurvey survey, NodeClient client) : IAkkaSurvey
+public sealed class AkkaSurvey(NodeSurvey survey, NodeClient client) : IAkkaSurvey
 {
     public Task<T> Ask<T>(string? node, string question, CancellationToken stopped)
         where T : class => client.Read<T>(survey.Asked(node), $"akka/{question}", stopped);

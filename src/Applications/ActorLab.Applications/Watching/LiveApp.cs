@@ -1,14 +1,16 @@
 using System.Text.Json.Nodes;
 using ActorLab.Agent;
+using ActorLab.Checking;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Inspection;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>Feeds an <see cref="AppWatch"/> from processes: with the description's operations, and the nodes' views. Thread-safe.</summary>
-internal sealed class LiveApp
+public sealed class LiveApp
 {
     /// <summary>Requests a second.</summary>
     public const int UsualRate = 10;
@@ -64,8 +66,8 @@ internal sealed class LiveApp
     {
         lock (_gate)
         {
-            var verdicts = WatchedOrders.Verdicts(_watch, _app.Application.Workloads, TraceRing.Now, "lab test and lab simulate judge it");
-            return [.. verdicts.Select(one => one.Verdict == RunVerdict.Broken ? RefusalDoubts.Apply(one, _app.Refusals()) : one)];
+            var verdicts = WatchedOrders.Verdicts(_watch, _app.Application.Workloads, TraceRing.Now, "lab test and lab simulate check it");
+            return [.. verdicts.Select(one => one.Verdict == VerdictKind.Violated ? RefusalDoubts.Apply(one, _app.Refusals()) : one)];
         }
     }
 

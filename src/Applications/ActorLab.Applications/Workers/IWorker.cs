@@ -3,7 +3,7 @@ using ActorLab.Agent;
 namespace ActorLab.Applications;
 
 /// <summary>Does the jobs of one application, one at a time. Static fields of .NET itself last from one job to the next.</summary>
-internal interface IWorker : IDisposable
+public interface IWorker : IDisposable
 {
     /// <summary>Whether it must not get another job.</summary>
     bool IsSpent { get; }
@@ -20,14 +20,14 @@ internal interface IWorker : IDisposable
 }
 
 /// <summary>Where a search gets its workers.</summary>
-internal interface IWorkerSource
+public interface IWorkerSource
 {
     Application Application { get; }
 
     /// <summary>The logs that its workers have left.</summary>
     WorkerLogs Logs { get; }
 
-    /// <summary>See <see cref="Lab.AppSeeds.Build"/>.</summary>
+    /// <summary>See <see cref="Controller.AppSeeds.Build"/>.</summary>
     string Build { get; }
 
     /// <summary>Starts a new worker, which the caller disposes of.</summary>

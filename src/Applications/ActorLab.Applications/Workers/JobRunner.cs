@@ -1,6 +1,7 @@
 using System.Reflection;
+using ActorLab.Checking;
 using ActorLab.Cluster;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
@@ -94,13 +95,13 @@ internal sealed class JobRunner(WorkerSetup setup)
         }
 
         // A run that holds is undecided all the same if it does not repeat.
-        if (job.Report is not null || (outcome.Record.Verdict == RunVerdict.Holds ? isCompared : _leftLogs++ < MaxLeftLogs))
+        if (job.Report is not null || (outcome.Record.Verdict == VerdictKind.Holds ? isCompared : _leftLogs++ < MaxLeftLogs))
         {
             _logs.Leave(job.Seed, run.Recording.Logs);
         }
 
         // A storm that fails is compared with its confirmation.
-        var needsSteps = isCompared || (job is StormJob && outcome.Record.Verdict == RunVerdict.Broken);
+        var needsSteps = isCompared || (job is StormJob && outcome.Record.Verdict == VerdictKind.Violated);
         return outcome with
         {
             Steps = needsSteps && !run.World.IsStuck ? WriteSteps(run.World) : null,

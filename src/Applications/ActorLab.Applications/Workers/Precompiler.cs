@@ -2,7 +2,7 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using ActorLab.Lab;
+using ActorLab.Cluster;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;

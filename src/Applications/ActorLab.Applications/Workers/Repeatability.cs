@@ -1,4 +1,5 @@
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 
@@ -35,7 +36,7 @@ internal static class Repeatability
     /// <summary>A run that does not repeat is undecided, whatever its judges found.</summary>
     public static TestRecord Undecided(TestRecord record, string difference) => record with
     {
-        Verdict = RunVerdict.Undecided,
+        Verdict = VerdictKind.Undecided,
         Sentence = $"Repeatability: {difference}",
         Failure = null,
         FailedAtSeconds = null,

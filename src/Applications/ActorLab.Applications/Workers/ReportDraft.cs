@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 

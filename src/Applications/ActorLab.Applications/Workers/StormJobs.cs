@@ -1,6 +1,6 @@
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Inspection;
-using ActorLab.Lab;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;

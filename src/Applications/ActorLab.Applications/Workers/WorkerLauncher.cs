@@ -6,7 +6,7 @@ using ActorLab.Seeded;
 namespace ActorLab.Applications;
 
 /// <summary>Starts the worker processes of one application on this machine, and owns the files that they share.</summary>
-internal sealed class WorkerLauncher : IWorkerSource, IDisposable
+public sealed class WorkerLauncher : IWorkerSource, IDisposable
 {
     private readonly ConcurrentDictionary<string, bool> _remarked = [];
     private readonly ScratchFolder _scratch = new();

@@ -1,5 +1,5 @@
 using ActorLab.Cluster;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
@@ -8,7 +8,7 @@ namespace ActorLab.Applications;
 /// The logs of simulated runs that did not hold. A worker leaves them in the scratch folder, and the lab takes them from there if
 /// the run ends undecided: by then the worker may be gone.
 /// </summary>
-internal sealed class WorkerLogs(string scratch)
+public sealed class WorkerLogs(string scratch)
 {
     private const int MaxLines = 5_000;
 

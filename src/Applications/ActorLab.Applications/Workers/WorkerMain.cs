@@ -34,7 +34,7 @@ internal interface IJobs
 }
 
 /// <summary>The entry point of a worker process. It reads a job from each line of its input, and answers with a line.</summary>
-internal static class WorkerMain
+public static class WorkerMain
 {
     public const string Name = "simulation-worker";
 
@@ -109,7 +109,7 @@ internal static class WorkerMain
 
     private static IJobs WarmUp(JobRunner runner, Application application)
     {
-        Lab.Secrets.Keep(GivenSecrets.Of(application));
+        Workbench.Secrets.Keep(GivenSecrets.Of(application));
         IJobs jobs = application.Request.Subject is Subject.Tests tests ? new TestJobs(runner, application, tests)
             : application.Request.Draft is not null ? new SurveyJobs(runner)
             : new StormJobs(runner, application);

@@ -1,7 +1,7 @@
 namespace ActorLab.Applications;
 
 /// <summary>Keeps workers from one job to the next, because starting one takes seconds. Each job that is under way has its own.</summary>
-internal sealed class WorkerPool(IWorkerSource source) : IDisposable
+public sealed class WorkerPool(IWorkerSource source) : IDisposable
 {
     private readonly List<Member> _idle = [];
     private bool _isDisposed;

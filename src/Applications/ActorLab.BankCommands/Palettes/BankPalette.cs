@@ -1,14 +1,14 @@
 using System.Globalization;
 using System.Text;
-using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.BankCommands;
 
 /// <summary><c>bank</c>: single requests to the built-in application, and its settings.</summary>
-internal sealed class BankPalette(IBankHost host)
+public sealed class BankPalette(IBankHost host)
 {
     public const string Name = "bank";
 

@@ -1,9 +1,9 @@
-using ActorLab.Applications;
+using ActorLab.Inspection;
 
 namespace ActorLab.BankCommands;
 
 /// <summary>What a customer asks of the bank, by the name under which a branch serves it.</summary>
-internal sealed record BankRequest(string Name, string Account = "", long Amount = 1)
+public sealed record BankRequest(string Name, string Account = "", long Amount = 1)
 {
     /// <param name="node">Where it is sent.</param>
     /// <param name="tickets">The key under which the steady load counts tickets.</param>

@@ -1,10 +1,10 @@
-using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Inspection;
 
 namespace ActorLab.BankCommands;
 
 /// <summary>The bank's nodes, on processes or in a browser.</summary>
-internal interface IBankHost
+public interface IBankHost
 {
     IEnumerable<string> Nodes { get; }
 

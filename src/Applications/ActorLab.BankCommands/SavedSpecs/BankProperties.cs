@@ -7,5 +7,5 @@ internal static class BankProperties
     public const string OneInstance = "One Instance";
     public const string WholeCluster = "Whole Cluster";
     public const string Recovery = "Recovery";
-    public const string Answers = Lab.LiveVerdict.AnswersName;
+    public const string Answers = Workbench.LiveVerdict.AnswersName;
 }

@@ -1,5 +1,5 @@
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.BankCommands;
 
@@ -71,9 +71,7 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
             "Assert.True(_possible.Values.Any(totals => !totals.Contains(0)), \"No write was acknowledged, so there is no evidence.\");",
             CheckAll,
             script.NextBarrier());
-
-        // Edited actors need not be entities or singletons, unless the run had one twice.
-        script.Once($"await AssertOneInstanceAsync({(run.Broken.Contains(BankProperties.OneInstance) ? "" : "allowNone: true")});");
+        script.Once("await AssertOneInstanceAsync();");
         if (run.Broken.Contains(BankProperties.Answers))
         {
             script.Once("await ServeQueue();");
@@ -143,9 +141,9 @@ internal sealed class BankSteps(PlayedBank run, SpecScript script)
         var node = request.Node is { } named ? new NodeId(named) : _nodes.Except(script.Down).FirstOrDefault();
         var call = request.Name switch
         {
-            "deposit" when run.HasAccounts => $"Deposit({Literals.Quote(request.Account)}, {_literals.Of(request.Amount)})",
-            "balance" when run.HasAccounts => $"Check({Literals.Quote(request.Account)}, mustAnswer: {_literals.Of(_faults.Count == 0)})",
-            "ticket" when run.HasTickets => "TakeTickets(1)",
+            "deposit" => $"Deposit({Literals.Quote(request.Account)}, {_literals.Of(request.Amount)})",
+            "balance" => $"Check({Literals.Quote(request.Account)}, mustAnswer: {_literals.Of(_faults.Count == 0)})",
+            "ticket" => "TakeTickets(1)",
             "visit" => "Try(branch => branch.Visit())",
             "visits" => "Try(branch => branch.KnownVisits())",
             "display" => "Try(branch => branch.DisplayedTicket())",

@@ -1,10 +1,10 @@
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.BankCommands;
 
 /// <summary>A request to the bank. Without a node, it went to the first that was running.</summary>
-internal sealed record PlayedRequest(long At, string? Node, string Name, string Account = "", long Amount = 1) : PlayedStep(At)
+public sealed record PlayedRequest(long At, string? Node, string Name, string Account = "", long Amount = 1) : PlayedStep(At)
 {
     /// <summary>The step for any command in a run of the bank; null as for <see cref="PlayedStep.OfCommand"/>.</summary>
     public static PlayedStep? StepOf(long at, string palette, string command, CommandContext c) => (palette, command) switch

@@ -1,9 +1,9 @@
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.BankCommands;
 
 /// <summary>How a lesson of the <see cref="AkkaCourse"/> begins on any host.</summary>
-internal static class BankLesson
+public static class BankLesson
 {
     /// <summary>For subscriptions to reach all members of a new cluster, which no command shows.</summary>
     public static readonly TimeSpan SpreadTime = TimeSpan.FromSeconds(4);

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Inspection;
 
 namespace ActorLab.BankCommands;
 
@@ -9,7 +9,7 @@ namespace ActorLab.BankCommands;
 /// Settings under <c>akka.cluster</c> that a command may change. A lesson or a link can come from anybody, so both the keys and the forms
 /// of their values are listed here. None can name a type, a store, a file or a host.
 /// </summary>
-internal static class BankTuning
+public static class BankTuning
 {
     private const string SeedNodes = "seed-nodes";
     private const string Roles = "roles";

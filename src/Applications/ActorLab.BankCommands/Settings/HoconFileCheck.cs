@@ -1,11 +1,11 @@
-using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Inspection;
 
 namespace ActorLab.BankCommands;
 
 /// <summary>Checks a file of settings for the bank before any process starts.</summary>
-internal static class HoconFileCheck
+public static class HoconFileCheck
 {
     private const int MaxBytes = 400_000, MaxDepth = 10;
 

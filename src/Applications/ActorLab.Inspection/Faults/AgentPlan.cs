@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Inspection;
 
 /// <summary>Translates a fault plan for the agent, which knows nothing of Core and sees messages only as packets.</summary>
-internal static class AgentPlan
+public static class AgentPlan
 {
     /// <summary>The part of the faults in force that one node's agent must apply.</summary>
     public static AgentFaults For(string host, IReadOnlyList<string> all, FaultPlan plan)

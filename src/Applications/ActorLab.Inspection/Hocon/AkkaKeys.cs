@@ -2,10 +2,10 @@ using ActorLab.Console;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>The keys that Akka knows, going by its default settings.</summary>
-internal static class AkkaKeys
+public static class AkkaKeys
 {
     private const string Phases = "akka.coordinated-shutdown.phases.";
 

@@ -8,19 +8,19 @@ using Akka.Configuration.Hocon;
 #if CLUSTER
 namespace ActorLab.Cluster.Inspection;
 #else
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 #endif
 
 /// <summary>Something that Akka reads without complaint, but hardly as it was meant.</summary>
 /// <param name="Line">In the reader's text.</param>
 /// <param name="Clause">Without a capital or a full stop.</param>
-internal sealed record HoconHint(int Line, string Clause);
+public sealed record HoconHint(int Line, string Clause);
 
 /// <summary>
 /// Finds the line of each key. Akka's parser decides what is valid, but it names no lines, so this takes the same steps with the same
 /// tokenizer. It refuses only what that parser would refuse, or would never return from. What the parser passes over becomes a hint.
 /// </summary>
-internal sealed class HoconOutline
+public sealed class HoconOutline
 {
     private const int MaxDepth = 30;
     private const int MaxHints = 20;

@@ -1,14 +1,14 @@
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>One key of the reader's HOCON.</summary>
 /// <param name="Node">The node whose section it stands in, such as <c>n2 { akka... }</c>; null if it is for all.</param>
 /// <param name="Path">Without that section.</param>
 /// <param name="Value">As HOCON, with its substitutions resolved.</param>
 /// <param name="Line">In the reader's text.</param>
-internal sealed record HoconSetting(string? Node, string Path, string Value, int Line)
+public sealed record HoconSetting(string? Node, string Path, string Value, int Line)
 {
     public string Key => Node is null ? Path : $"{Node}.{Path}";
 

@@ -3,11 +3,11 @@ using ActorLab.Console;
 #if CLUSTER
 namespace ActorLab.Cluster.Inspection;
 #else
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 #endif
 
 /// <summary>Finds the HOCON in what people paste.</summary>
-internal static class HoconText
+public static class HoconText
 {
     private const int MaxLength = 100_000;
     private const string CDataStart = "<![CDATA[", CDataEnd = "]]>";

@@ -8,10 +8,10 @@ using Akka.Configuration;
 using Akka.DistributedData;
 using Akka.Remote;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Has Akka read the values before a node starts, so that its refusal gets a line.</summary>
-internal static class SettingValues
+public static class SettingValues
 {
     /// <param name="settings">Of one node.</param>
     /// <param name="leaseless">What to call an application that has no lease for <c>lease-majority</c>; null if it has one.</param>

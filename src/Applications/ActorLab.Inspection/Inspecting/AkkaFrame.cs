@@ -1,7 +1,7 @@
 using ActorLab.Agent;
 using ActorLab.Core;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>An Akka cluster at one moment. It needs no earlier frame. All times are microseconds on the frame's clock.</summary>
 /// <param name="Now">When it was made.</param>
@@ -11,7 +11,7 @@ namespace ActorLab.Applications;
 /// <param name="Events">The latest ones, the newest first.</param>
 /// <param name="Log">The tail of Akka's log on all nodes, the newest first.</param>
 /// <param name="Entities">A sample of what entities did last, the newest first.</param>
-internal sealed record AkkaFrame(
+public sealed record AkkaFrame(
     long Now, AkkaNode[] Nodes, SingletonFrame[] Singletons, AkkaSentence[] Explanation, AkkaEvent[] Events, AkkaLogLine[] Log,
     EntityStep[] Entities)
 {
@@ -37,9 +37,9 @@ internal sealed record AkkaFrame(
 /// <param name="Replaced">What the lab has put in the place of the program's own settings, a sentence each.</param>
 /// <param name="Reading">The nodes that wait for a line of input.</param>
 /// <param name="Clients">How far the clients of its description are.</param>
-internal sealed record ProgramFrame(string[] Replaced, string[] Reading, ClientsPhase Clients);
+public sealed record ProgramFrame(string[] Replaced, string[] Reading, ClientsPhase Clients);
 
-internal enum ClientsPhase
+public enum ClientsPhase
 {
     /// <summary>The program has no description.</summary>
     None,
@@ -60,19 +60,19 @@ internal enum ClientsPhase
 /// <param name="Name">Of what holds it.</param>
 /// <param name="Text">A few words.</param>
 /// <param name="Detail">Shown less prominently.</param>
-internal sealed record HeldValue(string? Node, string Part, string Name, string Text, string? Detail = null);
+public sealed record HeldValue(string? Node, string Part, string Name, string Text, string? Detail = null);
 
 /// <param name="Name">Of the process.</param>
 /// <param name="Life">What it is doing.</param>
 /// <param name="IsStale">Whether it is paused or does not answer, so that its snapshot shows the past.</param>
 /// <param name="View">Null while the process is down, and before its first answer.</param>
-internal sealed record AkkaNode(string Name, NodeState Life, bool IsStale, NodeSnapshot? View)
+public sealed record AkkaNode(string Name, NodeState Life, bool IsStale, NodeSnapshot? View)
 {
     /// <summary>Whether its program has no cluster, and so never has a view. Only the browser runs such nodes.</summary>
     public bool IsStandalone { get; init; }
 }
 
-internal enum SingletonPhase
+public enum SingletonPhase
 {
     Running,
 
@@ -95,7 +95,7 @@ internal enum SingletonPhase
 /// <param name="Phase">Of a hand-over, or whether it simply runs.</param>
 /// <param name="Homes">The nodes on which it lives, also those that are paused.</param>
 /// <param name="Buffered">The messages that wait for it in all proxies.</param>
-internal sealed record SingletonFrame(string Path, SingletonPhase Phase, string[] Homes, int Buffered)
+public sealed record SingletonFrame(string Path, SingletonPhase Phase, string[] Homes, int Buffered)
 {
     /// <summary>Managers with one path and different cluster roles have a singleton each.</summary>
     public string? Role { get; init; }
@@ -114,10 +114,10 @@ internal sealed record SingletonFrame(string Path, SingletonPhase Phase, string[
 }
 
 /// <summary>The node of a singleton has asked the next oldest member to take it.</summary>
-internal sealed record HandOverOffer(string From, string To);
+public sealed record HandOverOffer(string From, string To);
 
 /// <summary>What a sentence is about, the most important first.</summary>
-internal enum AkkaTopic
+public enum AkkaTopic
 {
     SplitBrain,
     BlockedJoin,
@@ -143,9 +143,9 @@ internal enum AkkaTopic
 }
 
 /// <summary>A part of the explanation. It holds for the nodes of its side, or for all if the side is empty.</summary>
-internal sealed record AkkaSentence(AkkaTopic Topic, string[] Side, string Text);
+public sealed record AkkaSentence(AkkaTopic Topic, string[] Side, string Text);
 
-internal enum AkkaEventKind
+public enum AkkaEventKind
 {
     Member,
     Unreachable,
@@ -162,7 +162,7 @@ internal enum AkkaEventKind
 /// <param name="Kind">For its colour on the time line.</param>
 /// <param name="Label">A few words.</param>
 /// <param name="Text">In plain sentences.</param>
-internal sealed record AkkaEvent(AkkaEventKind Kind, string Label, string Text)
+public sealed record AkkaEvent(AkkaEventKind Kind, string Label, string Text)
 {
     /// <summary>It counts from 1, and is the same in all frames.</summary>
     public long Number { get; init; }
@@ -177,4 +177,4 @@ internal sealed record AkkaEvent(AkkaEventKind Kind, string Label, string Text)
 }
 
 /// <summary>A line of Akka's log. Its level is <c>info</c>, <c>warn</c> or <c>error</c>.</summary>
-internal sealed record AkkaLogLine(long At, string Node, string Level, string Text);
+public sealed record AkkaLogLine(long At, string Node, string Level, string Text);

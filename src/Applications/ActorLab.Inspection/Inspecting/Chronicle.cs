@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Keeps the latest events and log lines of all nodes. It tells each event once, and finds Akka's own line for it.</summary>
 internal sealed class Chronicle

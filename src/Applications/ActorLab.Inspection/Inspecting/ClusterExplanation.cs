@@ -1,8 +1,8 @@
 using ActorLab.Console;
 using ActorLab.Core;
-using static ActorLab.Applications.Phrases;
+using static ActorLab.Inspection.Phrases;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Says what a cluster is waiting for. Each sentence rests on the present state of a node that answers.</summary>
 /// <remarks>

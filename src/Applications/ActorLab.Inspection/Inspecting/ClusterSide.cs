@@ -1,6 +1,6 @@
 using ActorLab.Agent;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>The answering members that have the same leader: a whole cluster, or one side of a partition.</summary>
 internal sealed class ClusterSide(List<NodeSnapshot> nodes)

@@ -1,10 +1,10 @@
 using ActorLab.Agent;
 using ActorLab.Core;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Turns the nodes' snapshots into frames. It asks nobody and reads no clock, so any host can drive it. Not thread-safe.</summary>
-internal sealed class ClusterWatch
+public sealed class ClusterWatch
 {
     /// <summary>Hosts take snapshots twice a second.</summary>
     public const long StaleAfterMicros = 2_000_000;

@@ -1,7 +1,7 @@
 using ActorLab.Agent;
-using static ActorLab.Applications.Phrases;
+using static ActorLab.Inspection.Phrases;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Puts the nodes' events into plain words, and writes them to the chronicle.</summary>
 internal sealed class EventWords(Chronicle chronicle)

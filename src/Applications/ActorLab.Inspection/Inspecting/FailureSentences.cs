@@ -1,9 +1,9 @@
 using System.Globalization;
 using ActorLab.Agent;
 using ActorLab.Core;
-using static ActorLab.Applications.Phrases;
+using static ActorLab.Inspection.Phrases;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Explains the way from a missing heartbeat to a downed member.</summary>
 internal static class FailureSentences

@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Inspection;
 
 /// <summary>Asks nodes about their actor systems, whether they are processes or those of a stopped simulation.</summary>
-internal interface IAkkaSurvey
+public interface IAkkaSurvey
 {
     /// <param name="running">The nodes whose processes run.</param>
     static CommandFailed NoAnswer(IEnumerable<string> running) => new(running.ToList() is [_, ..] names

@@ -1,9 +1,7 @@
-using ActorLab.Lab;
-
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>A running cluster as the inspector's commands need it, whether its nodes are processes or live in a browser tab.</summary>
-internal interface IInspectedCluster : IAkkaSurvey
+public interface IInspectedCluster : IAkkaSurvey
 {
     /// <summary>The cluster as it is now.</summary>
     Task<AkkaFrame> Look(CancellationToken stopped);

@@ -2,12 +2,12 @@ using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Actor systems in this process. Every task that it returns is complete.</summary>
 /// <param name="frame">Gives the present frame.</param>
 /// <param name="viewOf">Gives the inspector of a node that runs.</param>
-internal sealed class InProcessCluster(Func<AkkaFrame> frame, Func<string, AkkaView?> viewOf) : IInspectedCluster
+public sealed class InProcessCluster(Func<AkkaFrame> frame, Func<string, AkkaView?> viewOf) : IInspectedCluster
 {
     public Task<AkkaFrame> Look(CancellationToken stopped) => Task.FromResult(frame());
 

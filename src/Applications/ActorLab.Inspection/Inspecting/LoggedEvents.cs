@@ -1,6 +1,6 @@
-using static ActorLab.Applications.Phrases;
+using static ActorLab.Inspection.Phrases;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Akka publishes no event for some things, and only logs them. This writes lines and events to the chronicle.</summary>
 internal sealed class LoggedEvents(Chronicle chronicle)
@@ -18,7 +18,7 @@ internal sealed class LoggedEvents(Chronicle chronicle)
     public void Tell(Heard heard)
     {
         // Akka logs the messages of the application's exceptions, and a link that only watches gets these lines too.
-        heard = heard with { Event = heard.Event with { Detail = Lab.Secrets.Hide(heard.Event.Detail) } };
+        heard = heard with { Event = heard.Event with { Detail = Workbench.Secrets.Hide(heard.Event.Detail) } };
         var (node, line) = (heard.Node, heard.Event.Detail);
         chronicle.Add(new AkkaLogLine(heard.At, node, heard.Event.Subject, line));
         if (line.StartsWith("SBR detected instability", StringComparison.Ordinal))

@@ -1,8 +1,8 @@
 using ActorLab.Agent;
 using ActorLab.Core;
-using static ActorLab.Applications.Phrases;
+using static ActorLab.Inspection.Phrases;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Explains why a node has not yet joined, become Up, left or been removed.</summary>
 internal static class MembershipSentences

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Pieces of the sentences about a cluster.</summary>
 internal static class Phrases

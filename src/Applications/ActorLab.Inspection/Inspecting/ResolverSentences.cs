@@ -1,7 +1,7 @@
 using ActorLab.Agent;
-using static ActorLab.Applications.Phrases;
+using static ActorLab.Inspection.Phrases;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>
 /// Explains what a split-brain resolver is about to do, or has done, from the facts that it decides on. The name of a decision says too

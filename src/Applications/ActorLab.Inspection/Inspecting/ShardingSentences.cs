@@ -1,7 +1,7 @@
 using ActorLab.Agent;
-using static ActorLab.Applications.Phrases;
+using static ActorLab.Inspection.Phrases;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Explains what shard regions and their coordinators are waiting for.</summary>
 internal static class ShardingSentences

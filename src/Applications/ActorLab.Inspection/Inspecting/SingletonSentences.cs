@@ -1,7 +1,7 @@
 using ActorLab.Agent;
-using static ActorLab.Applications.Phrases;
+using static ActorLab.Inspection.Phrases;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Explains what a singleton, or a proxy of it, is waiting for.</summary>
 internal static class SingletonSentences

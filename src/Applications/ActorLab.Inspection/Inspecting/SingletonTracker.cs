@@ -1,7 +1,7 @@
 using ActorLab.Agent;
 using ActorLab.Core;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Follows each singleton over all nodes: where it runs, and for how long it ran nowhere.</summary>
 internal sealed class SingletonTracker

@@ -1,11 +1,11 @@
 using ActorLab.Agent;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>A known gap of Akka that fits what was seen.</summary>
 /// <param name="Cause">What Akka did, as a sentence.</param>
 /// <param name="Objection">Why the program is at fault all the same, as a clause; null if it is not.</param>
-internal sealed record Suspicion(string Cause, string? Objection)
+public sealed record Suspicion(string Cause, string? Objection)
 {
     /// <summary>The gap explains nothing after this time; null for no limit.</summary>
     public long? Until { get; init; }
@@ -18,13 +18,13 @@ internal sealed record Suspicion(string Cause, string? Objection)
 /// <param name="By">Whose resolver.</param>
 /// <param name="At">When it decided.</param>
 /// <param name="Uptime">The member's at that time.</param>
-internal sealed record ResolverDowning(MemberView Member, MemberView By, long At, TimeSpan Uptime);
+public sealed record ResolverDowning(MemberView Member, MemberView By, long At, TimeSpan Uptime);
 
 /// <summary>
 /// Recognises by cause what goes wrong in Akka's cluster with no mistake of the program: docs/applications/resolver-gaps.md. A symptom
 /// stays a failure unless its cause was seen and there is no <see cref="GapObjections">objection</see>. The caller keeps other threads out.
 /// </summary>
-internal sealed class AkkaGaps(MemberViews views, GapObjections objections)
+public sealed class AkkaGaps(MemberViews views, GapObjections objections)
 {
     public const string Name = "No Known Gap of Akka";
 

@@ -1,4 +1,4 @@
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>
 /// Looks for evidence that the program or its settings brought about what looks like a known gap of Akka. Each method returns that
@@ -6,7 +6,7 @@ namespace ActorLab.Applications;
 /// </summary>
 /// <param name="views">What the nodes have reported.</param>
 /// <param name="isDisturbed">Whether a fault has struck.</param>
-internal sealed class GapObjections(MemberViews views, Func<bool> isDisturbed)
+public sealed class GapObjections(MemberViews views, Func<bool> isDisturbed)
 {
     /// <summary>A node that was held up disturbs the others until their resolvers have waited, decided and removed it.</summary>
     private const int StableAftersOfEffect = 3;

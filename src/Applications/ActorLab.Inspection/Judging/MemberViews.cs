@@ -1,9 +1,9 @@
 using ActorLab.Agent;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>One actor system of a node, and how it has seen the members. Times are those of <see cref="AgentEvent.At"/>.</summary>
-internal sealed class MemberView(string host)
+public sealed class MemberView(string host)
 {
     public string Host => host;
 
@@ -69,10 +69,10 @@ internal sealed class MemberView(string host)
 /// <param name="Uid">The member's.</param>
 /// <param name="IsOfJoiner">Whether the node had never seen it up, and sees it joining again.</param>
 /// <param name="Sentence">For people.</param>
-internal sealed record MemberReturn(long At, string Uid, bool IsOfJoiner, string Sentence);
+public sealed record MemberReturn(long At, string Uid, bool IsOfJoiner, string Sentence);
 
 /// <summary>How every process has seen the cluster. The caller keeps other threads out.</summary>
-internal sealed class MemberViews
+public sealed class MemberViews
 {
     /// <summary>A longer time between two ticks is a pause.</summary>
     public const long PauseMicros = 1_500_000;

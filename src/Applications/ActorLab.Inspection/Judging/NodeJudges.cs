@@ -1,14 +1,15 @@
 using ActorLab.Agent;
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Something that a known gap of Akka has caused. The actor is the one that was alive twice, if any was.</summary>
-internal sealed record MetGap(long At, string Sentence, string? Actor = null);
+public sealed record MetGap(long At, string Sentence, string? Actor = null);
 
 /// <summary>The judges that need no description, and those of a description's claims. Safe for any thread.</summary>
-internal sealed class NodeJudges
+public sealed class NodeJudges
 {
     public const string DownEnds = "Down Nodes End";
     public const string RemovedStay = "Removed Members Stay Out";
@@ -132,7 +133,7 @@ internal sealed class NodeJudges
         }
 
         // To have seen nothing wrong is no evidence, so these hold only as facts about the nodes.
-        var plain = Plain.Select(one => _broken.GetValueOrDefault(one.Name) ?? new(one.Name, Basis.Nodes, RunVerdict.Holds, one.Claim));
+        var plain = Plain.Select(one => _broken.GetValueOrDefault(one.Name) ?? new(one.Name, Basis.Nodes, VerdictKind.Holds, one.Claim));
         return [_instances.Judge(), .. plain];
     });
 
@@ -140,8 +141,8 @@ internal sealed class NodeJudges
     public Seq<RunFinding> JudgeClaims(IEnumerable<string> declared) => Locked<Seq<RunFinding>>(() =>
     [
         .. declared.Union(_claims.Keys).Select(name => _broken.GetValueOrDefault(name) ?? (_claims.GetValueOrDefault(name)
-            ? new RunFinding(name, Basis.Actors, RunVerdict.Holds, "It was true.")
-            : new RunFinding(name, Basis.Actors, RunVerdict.NotReached, "It was never seen to be true."))),
+            ? new RunFinding(name, Basis.Actors, VerdictKind.Holds, "It was true.")
+            : new RunFinding(name, Basis.Actors, VerdictKind.NotJudged, "It was never seen to be true."))),
     ]);
 
     /// <summary>Claims that are broken have room of their own, so that many others cannot hide one.</summary>
@@ -162,7 +163,7 @@ internal sealed class NodeJudges
     }
 
     private void Break(string judge, long at, string sentence) =>
-        _broken.TryAdd(judge, new(judge, Basis.Actors, RunVerdict.Broken, sentence) { At = at });
+        _broken.TryAdd(judge, new(judge, Basis.Actors, VerdictKind.Violated, sentence) { At = at });
 
     private T Locked<T>(Func<T> read)
     {

@@ -1,15 +1,16 @@
 using ActorLab.Agent;
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>
 /// The <c>Ask</c>s that a program makes itself. If most of them get no answer although no fault is in force, the program does not work,
 /// and the other checks have little to look at. A timeout may also be what the program expects, so the verdict is undecided, and never
 /// broken. Safe for any thread.
 /// </summary>
-internal sealed class ProgramRequests
+public sealed class ProgramRequests
 {
     public const string Name = "Own Requests Are Answered";
 
@@ -81,7 +82,7 @@ internal sealed class ProgramRequests
     {
         lock (_gate)
         {
-            return AreMostlyUnanswered(_recentCalm) ? new(Name, Claim, RunVerdict.Undecided, 0, Explain(_recentCalm)) : null;
+            return AreMostlyUnanswered(_recentCalm) ? new(Name, Claim, VerdictKind.Undecided, 0, Explain(_recentCalm)) : null;
         }
     }
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Inspection;
 
 /// <summary>How long a cluster may take to answer again once its faults are over.</summary>
-internal static class RecoveryTime
+public static class RecoveryTime
 {
     public static readonly TimeSpan Min = TimeSpan.FromSeconds(40);
 

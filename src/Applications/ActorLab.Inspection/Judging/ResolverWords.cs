@@ -1,11 +1,11 @@
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>A decision to mark members as down.</summary>
 /// <param name="At">Microseconds since the Unix epoch.</param>
 /// <param name="By">The node that decided.</param>
 /// <param name="Downed">The nodes that it ends.</param>
 /// <param name="Sentence">Who decided what, and why, without a full stop.</param>
-internal sealed record Decision(long At, string By, IReadOnlyList<string> Downed, string Sentence)
+public sealed record Decision(long At, string By, IReadOnlyList<string> Downed, string Sentence)
 {
     /// <summary>The resolver's name for it, such as <c>DownUnreachable</c>; empty for auto-down.</summary>
     public string Name { get; init; } = "";
@@ -15,7 +15,7 @@ internal sealed record Decision(long At, string By, IReadOnlyList<string> Downed
 /// Akka's downing providers publish no event for their decisions, so they are read from its log.
 /// Stories tell these decisions, but no verdict rests on them.
 /// </summary>
-internal static class ResolverWords
+public static class ResolverWords
 {
     /// <param name="node">Whose log.</param>
     /// <param name="at">The time of the line.</param>

@@ -1,10 +1,11 @@
 using ActorLab.Agent;
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Compares the <see cref="ShardSamples"/> of the processes that run together. The caller keeps other threads out.</summary>
-internal sealed class ShardIdJudge
+public sealed class ShardIdJudge
 {
     public const string Name = "Shard Ids Agree";
     public const string Claim = "All nodes put an entity into the same shard.";
@@ -43,7 +44,7 @@ internal sealed class ShardIdJudge
             var sentence = $"The region {region} puts the entity {entityId} into the shard {other.Shard} on {other.Host}, "
                 + $"and into {shard} on {host}. So an entity can live on two nodes, or its messages can circle between them. "
                 + "The ShardId of a message extractor must be the same in every process, and string.GetHashCode is not.";
-            Failure ??= new RunFinding(Name, Basis.Actors, RunVerdict.Broken, sentence);
+            Failure ??= new RunFinding(Name, Basis.Actors, VerdictKind.Violated, sentence);
         }
     }
 }

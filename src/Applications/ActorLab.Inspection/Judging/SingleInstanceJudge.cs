@@ -1,18 +1,19 @@
 using ActorLab.Agent;
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>A time in which a gap of Akka's left two instances of an actor. Its symptom is null if that alone breaks no promise.</summary>
-internal sealed record KnownOverlap(string Actor, long From, long To, string Cause, string? Symptom);
+public sealed record KnownOverlap(string Actor, long From, long To, string Cause, string? Symptom);
 
 /// <summary>
 /// Judges that no entity or singleton lives in two running processes at once. It goes only by what the agents report, on one machine's
 /// clock: an actor lives until it stops or its process's last sign of life, and a gap between two signs is a pause. The caller keeps other
 /// threads out.
 /// </summary>
-internal sealed class SingleInstanceJudge
+public sealed class SingleInstanceJudge
 {
     public const string Name = "One Instance";
     public const string Claim = "No entity or singleton is alive on two running nodes at once, unless one was downed during a pause.";
@@ -92,9 +93,10 @@ internal sealed class SingleInstanceJudge
         var leftovers = _leftovers.Count == 0 ? "" : $" Not counted: {Counted.Of(_leftovers.Count, "leftover")} of a node that was "
             + $"paused while the others marked it as down, such as {_leftovers.Min(StringComparer.Ordinal)}.";
         var gaps = Excused.Any(one => one.Symptom is not null) ? ", but for a known gap of Akka" : "";
-        return _overlap is var (at, actor, sentence) ? new(Name, Basis.Actors, RunVerdict.Broken, sentence) { At = at, Actor = actor }
-            : _starts == 0 ? new(Name, Basis.Actors, RunVerdict.NotReached, "No entity or singleton has started.")
-            : new(Name, Basis.Actors, RunVerdict.Holds, $"{Counted.Of(_starts, "start")} of entities and singletons, and none "
+        return _overlap is var (at, actor, sentence)
+                ? new(Name, Basis.Actors, VerdictKind.Violated, sentence) { At = at, Actor = actor, Key = actor.Split('/')[^1] }
+            : _starts == 0 ? new(Name, Basis.Actors, VerdictKind.NotJudged, "No entity or singleton has started.")
+            : new(Name, Basis.Actors, VerdictKind.Holds, $"{Counted.Of(_starts, "start")} of entities and singletons, and none "
                 + $"while another running node had the same one{gaps}.{leftovers}");
     }
 

@@ -1,10 +1,10 @@
 using ActorLab.Agent;
 using ActorLab.Core;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Picks the actors that have room on the stage. The others fold into their parent, or into one tile on their node.</summary>
-internal sealed class ActorFolding
+public sealed class ActorFolding
 {
     private const int MaxQueued = 2;
 

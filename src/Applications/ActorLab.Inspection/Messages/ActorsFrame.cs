@@ -1,7 +1,7 @@
 using ActorLab.Agent;
 using ActorLab.Core;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 // What a page shows of the record of messages. ActorsState folds the record, ActorsScene picks what fits on the stage, and RequestTrail
 // follows one request. The browser, a report and a live lab all draw these frames.
@@ -11,12 +11,12 @@ namespace ActorLab.Applications;
 /// <param name="Actor">The id of the actor that is open; 0 for none.</param>
 /// <param name="Follows">The id of a hop of the request that is followed; 0 for none.</param>
 /// <param name="WithAkka">Whether Akka's own messages are wanted too.</param>
-internal sealed record ActorsLook(string? Node = null, int Actor = 0, int Follows = 0, bool WithAkka = false);
+public sealed record ActorsLook(string? Node = null, int Actor = 0, int Follows = 0, bool WithAkka = false);
 
 /// <param name="Actors">Each comes after its parent.</param>
 /// <param name="Hops">The messages to draw, the oldest first.</param>
 /// <param name="Troubles">The last messages that came to nothing, the newest first.</param>
-internal sealed record ActorsFrame(ShownActor[] Actors, ShownHop[] Hops, RecordLine[] Troubles)
+public sealed record ActorsFrame(ShownActor[] Actors, ShownHop[] Hops, RecordLine[] Troubles)
 {
     public string? Caption { get; init; }
 
@@ -39,7 +39,7 @@ internal sealed record ActorsFrame(ShownActor[] Actors, ShownHop[] Hops, RecordL
 /// <param name="Parent">0 for none.</param>
 /// <param name="Name">A word or two.</param>
 /// <param name="Kind">For its shape.</param>
-internal sealed record ShownActor(int Id, string Node, int Parent, string Name, PlaceKind Kind)
+public sealed record ShownActor(int Id, string Node, int Parent, string Name, PlaceKind Kind)
 {
     public FieldFrame[]? Fields { get; init; }
 
@@ -64,7 +64,7 @@ internal sealed record ShownActor(int Id, string Node, int Parent, string Name, 
     public bool IsAside { get; init; }
 }
 
-internal enum HopStanding
+public enum HopStanding
 {
     Delivered,
 
@@ -83,7 +83,7 @@ internal enum HopStanding
 /// <param name="Standing">How far it has come.</param>
 /// <param name="Order">How many of the shown hops have led to it.</param>
 /// <param name="Moves">What the reader can do to it.</param>
-internal sealed record ShownHop(
+public sealed record ShownHop(
     int Id, string From, string To, string Label, string Text, HopStanding Standing, int Order, MessageMove[] Moves)
 {
     /// <summary>Of one that is between nodes: its sender and its receiver, as a sentence.</summary>
@@ -92,14 +92,14 @@ internal sealed record ShownHop(
 
 /// <param name="Label">For its button.</param>
 /// <param name="Line">A console command.</param>
-internal sealed record MessageMove(string Label, string Line);
+public sealed record MessageMove(string Label, string Line);
 
 /// <summary>A step of the record or a line of a log, in a list.</summary>
 /// <param name="At">Its time.</param>
 /// <param name="Text">A sentence.</param>
 /// <param name="Hop">What to follow; 0 for nothing.</param>
 /// <param name="IsTrouble">Whether something has gone wrong.</param>
-internal sealed record RecordLine(long At, string Text, int Hop, bool IsTrouble)
+public sealed record RecordLine(long At, string Text, int Hop, bool IsTrouble)
 {
     /// <summary>In a browser, the number of its moment; null elsewhere.</summary>
     public int? Moment { get; init; }
@@ -115,7 +115,7 @@ internal sealed record RecordLine(long At, string Text, int Hop, bool IsTrouble)
 /// <param name="Type">Its class.</param>
 /// <param name="Fields">All that were read.</param>
 /// <param name="Lines">Its last steps, the newest first.</param>
-internal sealed record OpenActor(int Id, string Node, string Name, string Path, string Type, FieldFrame[] Fields, RecordLine[] Lines);
+public sealed record OpenActor(int Id, string Node, string Name, string Path, string Type, FieldFrame[] Fields, RecordLine[] Lines);
 
 /// <summary>A request with all that it has caused.</summary>
 /// <param name="Title">Its message.</param>
@@ -123,15 +123,15 @@ internal sealed record OpenActor(int Id, string Node, string Name, string Path, 
 /// <param name="Tone">Good if it was answered or handled, bad if it has come to nothing, and otherwise a warning.</param>
 /// <param name="Lanes">Those of a node stand together.</param>
 /// <param name="Events">In their order.</param>
-internal sealed record TrailFrame(string Title, string Ending, Tone Tone, TrailLane[] Lanes, TrailEvent[] Events)
+public sealed record TrailFrame(string Title, string Ending, Tone Tone, TrailLane[] Lanes, TrailEvent[] Events)
 {
     /// <summary>The event that the stage shows; null for none.</summary>
     public int? Current { get; init; }
 }
 
-internal sealed record TrailLane(string Node, string Name);
+public sealed record TrailLane(string Node, string Name);
 
-internal enum TrailEventKind
+public enum TrailEventKind
 {
     Send,
     Expire,
@@ -146,7 +146,7 @@ internal enum TrailEventKind
 /// <param name="Label">A few words.</param>
 /// <param name="Text">A sentence.</param>
 /// <param name="Step">Its place among the steps of the trail.</param>
-internal sealed record TrailEvent(long At, TrailEventKind Kind, int Lane, string Label, string Text, int Step)
+public sealed record TrailEvent(long At, TrailEventKind Kind, int Lane, string Label, string Text, int Step)
 {
     /// <summary>Of a delivery or a loss: the event at which its message left.</summary>
     public int? From { get; init; }

@@ -1,12 +1,12 @@
 using ActorLab.Agent;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Makes the frame of the actors at one point of the record: a single step, or else a sample of the last seconds.</summary>
 /// <param name="state">The actors at that point.</param>
 /// <param name="recent">The steps that lead to it, the oldest first.</param>
 /// <param name="now">Its time.</param>
-internal sealed class ActorsScene(ActorsState state, IReadOnlyList<MessageStep> recent, long now)
+public sealed class ActorsScene(ActorsState state, IReadOnlyList<MessageStep> recent, long now)
 {
     /// <summary>How far back <c>recent</c> has to reach.</summary>
     public const long RecentMicros = 2 * SampleMicros;

@@ -1,11 +1,11 @@
 using ActorLab.Agent;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>One actor, after some steps of the record.</summary>
 /// <param name="place">Which one.</param>
 /// <param name="owner">Stands for the only <see cref="ActorsState"/> that may change it. Later ones share it, or copy it first.</param>
-internal sealed class ActorState(ActorPlace place, object owner)
+public sealed class ActorState(ActorPlace place, object owner)
 {
     public ActorPlace Place => place;
 
@@ -40,13 +40,13 @@ internal sealed class ActorState(ActorPlace place, object owner)
 }
 
 /// <summary>A message of the program's between two nodes.</summary>
-internal sealed record RemoteHop(Hop Hop, bool IsHeld);
+public sealed record RemoteHop(Hop Hop, bool IsHeld);
 
 /// <summary>
 /// The program's actors and their waiting messages, after some steps of the record. It does not change once it is made. One of Akka's
 /// actors is in it if it has carried a message of the program's, or is above one of its actors.
 /// </summary>
-internal sealed class ActorsState
+public sealed class ActorsState
 {
     /// <summary>For this many microseconds the stage shows that an actor has started, failed or stopped.</summary>
     public const long EventMicros = 1_500_000;

@@ -1,9 +1,9 @@
 using ActorLab.Agent;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Puts the steps of the record into words.</summary>
-internal static class HopWords
+public static class HopWords
 {
     /// <summary>Whether a message has come to nothing at this step, or an actor has failed.</summary>
     public static bool IsTrouble(MessageStep step) =>

@@ -1,12 +1,12 @@
 using ActorLab.Agent;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Which messages a command of the palette <c>message</c> means. A part that is null matches all.</summary>
 /// <param name="Type">The name of a class.</param>
 /// <param name="From">A node.</param>
 /// <param name="To">A node.</param>
-internal sealed record HopPattern(string? Type, string? From, string? To)
+public sealed record HopPattern(string? Type, string? From, string? To)
 {
     public bool Matches(Hop hop) => (Type is null || Type.Equals(hop.Message.Type, StringComparison.OrdinalIgnoreCase))
         && (From ?? hop.From.Node) == hop.From.Node && (To ?? hop.To.Node) == hop.To.Node;
@@ -15,7 +15,7 @@ internal sealed record HopPattern(string? Type, string? From, string? To)
 }
 
 /// <summary>What Akka permits the network and the journal to do to a message, as commands.</summary>
-internal static class MessageMoves
+public static class MessageMoves
 {
     /// <summary>Whether Akka keeps the order of the two: they go from one actor to one other. Each Ask is a receiver of its own.</summary>
     public static bool AreInOrder(Hop one, Hop other) =>

@@ -1,16 +1,16 @@
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>The record of a run, as its readers get it.</summary>
 /// <param name="Stretches">Of its steps, the oldest first.</param>
 /// <param name="State">The actors at its end.</param>
 /// <param name="LifeOf">Tells what a node is doing then.</param>
 /// <param name="Now">That time.</param>
-internal sealed record MessageRecord(IReadOnlyList<MessageStep[]> Stretches, ActorsState State, Func<string, NodeState> LifeOf, long Now)
+public sealed record MessageRecord(IReadOnlyList<MessageStep[]> Stretches, ActorsState State, Func<string, NodeState> LifeOf, long Now)
 {
     /// <summary>What it cannot see; null if it has every message.</summary>
     public string? Remark { get; init; }
@@ -55,7 +55,7 @@ internal sealed record MessageRecord(IReadOnlyList<MessageStep[]> Stretches, Act
     }
 }
 
-internal enum WantedSteps
+public enum WantedSteps
 {
     /// <summary>Those of the program's own messages and actors.</summary>
     Own,
@@ -71,7 +71,7 @@ internal enum WantedSteps
 /// <summary>The commands of <c>message</c> that read, on processes and in a browser alike.</summary>
 /// <param name="read">Gives the record.</param>
 /// <param name="nameOf">Names a time.</param>
-internal sealed class MessageQueries(Func<CancellationToken, Task<MessageRecord>> read, Func<long, string> nameOf)
+public sealed class MessageQueries(Func<CancellationToken, Task<MessageRecord>> read, Func<long, string> nameOf)
 {
     public Command[] All =>
     [

@@ -1,9 +1,9 @@
 using ActorLab.Agent;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>One request, and the steps of all messages that it has caused. It grows as it is given more of the record.</summary>
-internal sealed class RequestTrail
+public sealed class RequestTrail
 {
     private const int MaxOwnHops = 60, MaxHops = 300, MaxAncestors = 40;
 

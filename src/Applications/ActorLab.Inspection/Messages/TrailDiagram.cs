@@ -1,7 +1,7 @@
 using ActorLab.Agent;
 using ActorLab.Core;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Lays a request out as the lanes and events of a diagram.</summary>
 internal sealed class TrailDiagram

@@ -1,8 +1,8 @@
 using ActorLab.Agent;
 using ActorLab.Core;
-using static ActorLab.Applications.HopWords;
+using static ActorLab.Inspection.HopWords;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>Says what became of a request: its answer, or where it has stopped and why. It says so if the record has no reason.</summary>
 /// <param name="trail">The request.</param>

@@ -1,8 +1,8 @@
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Inspection;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>
 /// What a running application's users get, and its verdicts so far, on any host. The host gives the times, in microseconds, and keeps
@@ -13,7 +13,7 @@ namespace ActorLab.Applications;
 /// <param name="staleFor">
 /// How long replicas may lag in a calm cluster. Unless that is zero, the host must only read a key that <see cref="IsInDoubt"/>.
 /// </param>
-internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan staleFor = default)
+public sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan staleFor = default)
 {
     private const int MaxText = 160;
 
@@ -87,7 +87,7 @@ internal sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan sta
         [
             new(instances.Name, SingleInstanceJudge.Claim, instances.Verdict, instances.At ?? now, instances.Sentence)
             {
-                Caveat = instances.Verdict == RunVerdict.Holds ? judges.InstanceCaveat : null,
+                Caveat = instances.Verdict == VerdictKind.Holds ? judges.InstanceCaveat : null,
             },
             _writes.Verdict(now),
             _cluster.Verdict,

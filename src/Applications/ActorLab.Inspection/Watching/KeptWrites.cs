@@ -1,14 +1,14 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>
 /// Judges that counters and sets keep their acknowledged writes. A node that was paused and downed still answers from its old memory for
 /// a moment. So, like the final reads of a test, only a read in a calm cluster can break the claim. Any other only raises a doubt.
 /// </summary>
-internal sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
+public sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
 {
     public const string Name = "No Lost Writes";
 
@@ -60,14 +60,14 @@ internal sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
 
         var verdict = ledger.Judge(pending, reply);
         var settledBy = pending.Began - (long)staleFor.TotalMicroseconds;
-        if (verdict.Standing != HistoryStanding.Broken)
+        if (verdict.Kind != VerdictKind.Violated)
         {
             _doubts.Remove(key);
             _goodReads += pending.Acknowledged > 0 ? 1 : 0;
         }
         else if (calmSince <= settledBy && ledger.WrittenAt <= settledBy)
         {
-            _broken = new(Name, Claim, RunVerdict.Broken, now, verdict.Sentence);
+            _broken = new(Name, Claim, VerdictKind.Violated, now, verdict.Sentence);
         }
         else
         {
@@ -84,12 +84,12 @@ internal sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
 
         if (_doubts.Count > 0)
         {
-            return new(Name, Claim, RunVerdict.Undecided, 0, _doubts.GetAt(0).Value);
+            return new(Name, Claim, VerdictKind.Undecided, 0, _doubts.GetAt(0).Value);
         }
 
         return _goodReads == 0
-            ? new(Name, Claim, RunVerdict.NotReached, 0, "No read of the steady load has followed an acknowledged write.")
-            : new(Name, Claim, RunVerdict.Holds, now,
+            ? new(Name, Claim, VerdictKind.NotJudged, 0, "No read of the steady load has followed an acknowledged write.")
+            : new(Name, Claim, VerdictKind.Holds, now,
                 $"{Counted.Of(_writes, "acknowledged write")}, and {Counted.Of(_goodReads, "read")} that missed no earlier one.");
     }
 }

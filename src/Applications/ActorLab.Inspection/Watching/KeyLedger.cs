@@ -1,7 +1,7 @@
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>
 /// The writes to one key, folded to a bounded size. For each read it makes a short history that stands for the whole one, and asks the

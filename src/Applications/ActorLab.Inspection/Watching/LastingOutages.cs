@@ -1,15 +1,15 @@
+using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Inspection;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>
 /// Judges the recovery of a running lab: once the faults are over, each kind of request is answered again, on each node and for each key.
 /// Akka rightly leaves requests unanswered for a while, so an outage is undecided until it has outlasted the time to recover.
 /// </summary>
-internal sealed class LastingOutages
+public sealed class LastingOutages
 {
     public const string Name = LiveVerdict.RecoveryName;
 
@@ -102,31 +102,31 @@ internal sealed class LastingOutages
         {
             if (outage.Losses >= DoubtfulLosses && (target.Part == "" || outage.IsLasting(now)))
             {
-                return Open(RunVerdict.Undecided, $"{target.Unanswered(outage)}. {Outlook(outage, now)}");
+                return Open(VerdictKind.Undecided, $"{target.Unanswered(outage)}. {Outlook(outage, now)}");
             }
         }
 
         if (_lastLosses.Count == DoubtfulLosses && now - _lastLosses.Peek() < RecentMicros)
         {
-            return Open(RunVerdict.Undecided, $"Several requests of the last {RecentMicros / Second} s got no answer.");
+            return Open(VerdictKind.Undecided, $"Several requests of the last {RecentMicros / Second} s got no answer.");
         }
 
         if (_unproven.FirstOrDefault(kind => kind.Value > 0).Key is { } awaited)
         {
-            return Open(RunVerdict.Undecided, $"No request “{awaited}” has been answered yet.");
+            return Open(VerdictKind.Undecided, $"No request “{awaited}” has been answered yet.");
         }
 
         if (_outages.Keys.FirstOrDefault(target => target.Part == "") is { } lost)
         {
-            return Open(RunVerdict.NotReached, $"The last “{lost.Kind}” got no answer, and none has been sent since.");
+            return Open(VerdictKind.NotJudged, $"The last “{lost.Kind}” got no answer, and none has been sent since.");
         }
 
         return _answeredKinds.Count == 0
-            ? Open(RunVerdict.NotReached, "No request has ended yet.")
-            : new(Name, Claim, RunVerdict.Holds, now, $"The last request of each kind was answered: {Kinds()}.");
+            ? Open(VerdictKind.NotJudged, "No request has ended yet.")
+            : new(Name, Claim, VerdictKind.Holds, now, $"The last request of each kind was answered: {Kinds()}.");
     }
 
-    private static LiveVerdict Open(RunVerdict verdict, string sentence) => new(Name, Claim, verdict, 0, sentence);
+    private static LiveVerdict Open(VerdictKind verdict, string sentence) => new(Name, Claim, verdict, 0, sentence);
 
     private string Kinds() => Phrases.Listed(_answeredKinds.Order(StringComparer.Ordinal));
 
@@ -141,7 +141,7 @@ internal sealed class LastingOutages
         {
             var sentence = $"{target.Unanswered(outage)}, although all nodes were one cluster without a fault for "
                 + $"{Durations.Format(RecoversWithin)}.";
-            _broken ??= new(Name, Claim, RunVerdict.Broken, now, sentence);
+            _broken ??= new(Name, Claim, VerdictKind.Violated, now, sentence);
         }
     }
 

@@ -1,9 +1,9 @@
 using ActorLab.Core;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>How the users' requests have ended: in total, over the last minutes, and the last few one by one.</summary>
-internal sealed class RequestLog
+public sealed class RequestLog
 {
     private const long SecondMicros = 1_000_000;
     private const long PeriodMicros = 2 * SecondMicros;

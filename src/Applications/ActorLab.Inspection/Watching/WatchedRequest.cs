@@ -1,9 +1,9 @@
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>A user's request. Unless it has a key, it is counted but not judged.</summary>
 /// <param name="Node">Where it is sent.</param>
 /// <param name="Text">For people, such as <c>add account-3 5</c>.</param>
-internal sealed record WatchedRequest(string Node, string Text)
+public sealed record WatchedRequest(string Node, string Text)
 {
     /// <summary>What it asks for, without its arguments, such as <c>add account</c>.</summary>
     public required string Kind { get; init; }
@@ -21,4 +21,4 @@ internal sealed record WatchedRequest(string Node, string Text)
 }
 
 /// <summary>A request that is under way, with its key's <see cref="KeyLedger.Acknowledged"/> at the time when it began.</summary>
-internal sealed record PendingRequest(WatchedRequest Request, long Began, long Acknowledged);
+public sealed record PendingRequest(WatchedRequest Request, long Began, long Acknowledged);

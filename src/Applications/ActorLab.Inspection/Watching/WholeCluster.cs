@@ -1,18 +1,19 @@
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>A member in one node's view. The status is Akka's name for it, such as <c>Up</c>.</summary>
-internal sealed record SeenMember(string Node, string Status, bool IsReachable);
+public sealed record SeenMember(string Node, string Status, bool IsReachable);
 
 /// <summary>The members that a living process sees, itself included; null if it does not answer.</summary>
-internal sealed record SeenCluster(string Node, IReadOnlyList<SeenMember>? Members);
+public sealed record SeenCluster(string Node, IReadOnlyList<SeenMember>? Members);
 
 /// <summary>
 /// Judges whether the nodes that run are one cluster. A cluster may rightly wait for ever, for an operator or for a node that is down.
 /// So waiting is undecided, and only separate clusters break the claim: those never merge.
 /// </summary>
-internal sealed class WholeCluster
+public sealed class WholeCluster
 {
     public const string Name = "Whole Cluster";
 
@@ -34,7 +35,7 @@ internal sealed class WholeCluster
         var split = hasFaults || obstacle is null ? null : SplitIn(views);
         CalmSince = obstacle is null ? CalmSince ?? now : null;
         _splitSince = split is null ? null : _splitSince ?? now;
-        if (Verdict.Verdict == RunVerdict.Broken)
+        if (Verdict.Verdict == VerdictKind.Violated)
         {
             return;
         }
@@ -42,7 +43,7 @@ internal sealed class WholeCluster
         if (now - _splitSince >= SplitSeconds * 1_000_000L)
         {
             var sentence = $"{split} were still separate clusters after {SplitSeconds} s without a fault. Clusters never merge.";
-            Verdict = new(Name, Claim, RunVerdict.Broken, now, sentence);
+            Verdict = new(Name, Claim, VerdictKind.Violated, now, sentence);
         }
         else if (obstacle is not null)
         {
@@ -51,11 +52,11 @@ internal sealed class WholeCluster
         else
         {
             var sentence = $"Each running node sees {NamesIn(views[0])} as up and reachable, and no other member.";
-            Verdict = new(Name, Claim, RunVerdict.Holds, now, sentence);
+            Verdict = new(Name, Claim, VerdictKind.Holds, now, sentence);
         }
     }
 
-    private static LiveVerdict Undecided(string sentence) => new(Name, Claim, RunVerdict.Undecided, 0, sentence);
+    private static LiveVerdict Undecided(string sentence) => new(Name, Claim, VerdictKind.Undecided, 0, sentence);
 
     private static string NamesIn(SeenCluster view) => string.Join(", ", view.Members!.Select(member => member.Node));
 

@@ -7,10 +7,10 @@ namespace ActorLab.Seeded;
 /// <summary>An address in a system call. One of the two is set.</summary>
 /// <param name="Ip">An IPv4 address has that form, also if it was given as an IPv6 one.</param>
 /// <param name="Unix">The resolved path of a Unix socket, or its abstract name after an <c>@</c>.</param>
-internal sealed record SocketTarget(IPEndPoint? Ip, string? Unix);
+public sealed record SocketTarget(IPEndPoint? Ip, string? Unix);
 
 /// <summary>Knows the system calls that give a socket an address, or lead it to one.</summary>
-internal static unsafe class AddressCalls
+public static unsafe class AddressCalls
 {
     public const int Socket = 41, Connect = 42, Bind = 49, Listen = 50, UnixFamily = 1, NetlinkFamily = 16;
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>Builds a seccomp filter. The first rule that matches a system call decides, and a call without a rule is allowed.</summary>
-internal sealed unsafe class CallFilter
+public sealed unsafe class CallFilter
 {
     public const uint Allow = 0x7FFF_0000, RaiseSignal = 0x0003_0000, AskListener = 0x7FC0_0000;
     public const uint Deny = 0x0005_0000 | AccessDenied;

@@ -12,7 +12,7 @@ namespace ActorLab.Seeded;
 /// <remarks>
 /// A thread that the confined thread starts is confined too. So it must never hand work to the thread pool, which may grow then.
 /// </remarks>
-internal static class ConfinedStart
+public static class ConfinedStart
 {
     public const int Kill = 62;
 

@@ -10,7 +10,7 @@ namespace ActorLab.Seeded;
 /// Keeps a whole process from changing anything real. Hooks see neither native code nor the threads outside a run, such as the
 /// finalizer's, so Linux does it: see <see cref="Landlock"/> and <see cref="Warden"/>. Other systems forbid nothing.
 /// </summary>
-internal static unsafe class Confinement
+public static unsafe class Confinement
 {
     /// <summary>The exit code of a process in which a native thread that ignores signals has opened a socket.</summary>
     public const int KilledForSocket = 128 + BadCall;

@@ -3,7 +3,7 @@ using static ActorLab.Seeded.LibC;
 namespace ActorLab.Seeded;
 
 /// <summary>Knows the system calls that change files, and which files a call would change.</summary>
-internal static class FileCalls
+public static class FileCalls
 {
     private const int None = -1, Open = 2, OpenAt = 257, OpenWithStruct = 437;
     private const int Writes = 0x203, Creates = 0x40;

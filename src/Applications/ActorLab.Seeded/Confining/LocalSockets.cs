@@ -5,7 +5,7 @@ using System.Net.NetworkInformation;
 namespace ActorLab.Seeded;
 
 /// <summary>Reads Linux' tables of the sockets that wait for connections or datagrams on this machine.</summary>
-internal static class LocalSockets
+public static class LocalSockets
 {
     private static readonly Lazy<HashSet<IPAddress>> OwnAddresses = new(() =>
     [

@@ -5,7 +5,7 @@ using static ActorLab.Seeded.LibC;
 namespace ActorLab.Seeded;
 
 /// <summary>What becomes of a stopped call. These are the fields of <c>struct seccomp_notif_resp</c> after its id.</summary>
-internal readonly record struct CallAnswer(long Value, int Error, uint Flags)
+public readonly record struct CallAnswer(long Value, int Error, uint Flags)
 {
     public static readonly CallAnswer GoOn = new(0, 0, 1);
     public static readonly CallAnswer Denied = new(0, -CallFilter.AccessDenied, 0);
@@ -19,7 +19,7 @@ internal readonly record struct CallAnswer(long Value, int Error, uint Flags)
 /// <param name="Number">Which call it is.</param>
 /// <param name="Thread">The caller.</param>
 /// <param name="Arguments">All six. A pointer among them points into the caller's memory.</param>
-internal sealed unsafe record SystemCall(int Number, int Thread, long[] Arguments)
+public sealed unsafe record SystemCall(int Number, int Thread, long[] Arguments)
 {
     public const int Control = 16, CurrentFolder = -100;
 

@@ -9,7 +9,7 @@ namespace ActorLab.Seeded;
 /// PostgreSQL is a child of the worker, and is under the same rules.
 /// </summary>
 /// <param name="writable">Resolved paths.</param>
-internal sealed class Warden(string[] writable)
+public sealed class Warden(string[] writable)
 {
     /// <summary>kill, rt_sigqueueinfo, tkill, tgkill and rt_tgsigqueueinfo. The first argument of each is the receiver.</summary>
     private static readonly int[] Signals = [62, 129, 200, 234, 297];

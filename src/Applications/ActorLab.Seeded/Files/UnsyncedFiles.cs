@@ -7,7 +7,7 @@ namespace ActorLab.Seeded;
 /// Remembers the last sync of each file that one host writes, for <see cref="PowerLossOutcomes"/>. Names need no sync,
 /// because .NET has no call that syncs a folder. So a file that is renamed before it is synced keeps its new name, and may lose its data.
 /// </summary>
-internal sealed class UnsyncedFiles : IDisposable
+public sealed class UnsyncedFiles : IDisposable
 {
     /// <summary>A larger file counts as synced.</summary>
     private const long MaxFileBytes = 64 << 20;

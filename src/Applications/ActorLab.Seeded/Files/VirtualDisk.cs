@@ -3,7 +3,7 @@ namespace ActorLab.Seeded;
 /// <summary>A path of which a host gets no copy of its own, with all that is below it.</summary>
 /// <param name="Path">As a program knows it.</param>
 /// <param name="Place">Where it is read and written.</param>
-internal sealed record SharedPath(string Path, string Place);
+public sealed record SharedPath(string Path, string Place);
 
 /// <summary>
 /// The files of one host during one run. It starts with the real files, and whatever it changes is a copy in a folder of its own, under
@@ -11,7 +11,7 @@ internal sealed record SharedPath(string Path, string Place);
 /// </summary>
 /// <param name="folder">For the copies.</param>
 /// <param name="shared">What is not copied.</param>
-internal sealed class VirtualDisk(string folder, IReadOnlyList<SharedPath> shared)
+public sealed class VirtualDisk(string folder, IReadOnlyList<SharedPath> shared)
 {
     public const long MaxCopiedBytes = 256 << 20;
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>The forms of a full path on Windows. These functions work on text alone, so they run on any system.</summary>
-internal static class WindowsPaths
+public static class WindowsPaths
 {
     private const string Extended = @"\\?\";
     private const string Share = @"UNC\";

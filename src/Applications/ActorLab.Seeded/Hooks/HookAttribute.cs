@@ -6,7 +6,7 @@ namespace ActorLab.Seeded;
 /// Marks a method that replaces one of .NET's on the threads of a run. It gets <c>this</c> as an object, or a struct by reference.
 /// </summary>
 [AttributeUsage(AttributeTargets.Method, AllowMultiple = true)]
-internal sealed class HookAttribute : Attribute
+public sealed class HookAttribute : Attribute
 {
     /// <summary>Replaces a public method.</summary>
     public HookAttribute(string type, string method, string assembly = RuntimeMember.CoreLibrary) =>

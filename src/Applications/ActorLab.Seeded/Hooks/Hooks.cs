@@ -7,7 +7,7 @@ using System.Security.Cryptography;
 namespace ActorLab.Seeded;
 
 /// <summary>Connects the patched runtime to this assembly.</summary>
-internal static class Hooks
+public static class Hooks
 {
     private static readonly Type[] Owners =
     [

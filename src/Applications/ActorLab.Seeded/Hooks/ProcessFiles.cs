@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>Finds the files of the calling simulated process on its <see cref="VirtualDisk"/>, and dates them by its clock.</summary>
-internal static class ProcessFiles
+public static class ProcessFiles
 {
     /// <summary>How far the system's clock for files may lag behind the real one.</summary>
     private static readonly TimeSpan ClockSlack = TimeSpan.FromMilliseconds(100);

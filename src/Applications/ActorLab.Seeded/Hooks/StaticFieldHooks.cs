@@ -5,7 +5,7 @@ using System.Reflection.Emit;
 namespace ActorLab.Seeded;
 
 /// <summary>Leads reflection, and code that is generated at run time, to the <see cref="StaticFields"/> of the running process.</summary>
-internal static unsafe class StaticFieldHooks
+public static unsafe class StaticFieldHooks
 {
     private const string Helpers = "System.Runtime.CompilerServices.RuntimeHelpers";
 

@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace ActorLab.Seeded;
 
 /// <summary>The thread pool, timers, clocks and dice of a run.</summary>
-internal static unsafe class TimeHooks
+public static unsafe class TimeHooks
 {
     private const uint Never = uint.MaxValue;
 
@@ -105,6 +105,8 @@ internal static unsafe class TimeHooks
         public override bool IsOff => Version(timer) != version || DotNetInternals.IsCanceled(timer);
 
         public override bool Repeats => period is not (0 or Never);
+
+        public override object Purpose => timer;
 
         public override void Execute()
         {

@@ -1,6 +1,6 @@
 namespace ActorLab.Seeded;
 
-internal enum ActKind
+public enum ActKind
 {
     /// <summary>A client's operation begins. It has no cause.</summary>
     Operation,
@@ -35,7 +35,7 @@ internal enum ActKind
 /// <summary>A line of the user's code.</summary>
 /// <param name="File">Its full path, as it was compiled.</param>
 /// <param name="Line">From 1.</param>
-internal sealed record SourceLine(string File, int Line)
+public sealed record SourceLine(string File, int Line)
 {
     /// <summary>Whether a tool has written it, as with the proxies of Orleans and the messages of gRPC.</summary>
     public bool IsGenerated() =>
@@ -47,7 +47,7 @@ internal sealed record SourceLine(string File, int Line)
 /// <summary>Something that a program has done, with its cause.</summary>
 /// <param name="kind">What it is.</param>
 /// <param name="text">A message or an event, or else a clause.</param>
-internal sealed class Act(ActKind kind, string text)
+public sealed class Act(ActKind kind, string text)
 {
     public ActKind Kind => kind;
 
@@ -113,7 +113,7 @@ internal sealed class Act(ActKind kind, string text)
 }
 
 /// <summary>The acts of all processes of a run, in their order. Adding to it takes no step and draws no dice.</summary>
-internal sealed class ActLog
+public sealed class ActLog
 {
     private const int MaxKept = 200_000;
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>What a program chooses for a whole run.</summary>
-internal enum SetUpTopic
+public enum SetUpTopic
 {
     Seeds,
     Downing,
@@ -10,7 +10,7 @@ internal enum SetUpTopic
 }
 
 /// <summary>What an <see cref="Act"/> says of an actor's life, of its journal's answer, or of a program's set-up.</summary>
-internal abstract record ActDetail
+public abstract record ActDetail
 {
     private ActDetail()
     {

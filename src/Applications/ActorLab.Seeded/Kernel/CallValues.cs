@@ -4,10 +4,10 @@ namespace ActorLab.Seeded;
 /// <param name="Name">Its parameter's; empty if that is not known.</param>
 /// <param name="Text">Its value, in which secrets are not masked yet. Null for one that says nothing.</param>
 /// <param name="NeedsName">Whether the value alone would not say what it is.</param>
-internal sealed record CallArgument(string Name, string? Text, bool NeedsName = false);
+public sealed record CallArgument(string Name, string? Text, bool NeedsName = false);
 
 /// <summary>How a call has ended.</summary>
-internal abstract record CallOutcome
+public abstract record CallOutcome
 {
     private CallOutcome()
     {
@@ -23,7 +23,7 @@ internal abstract record CallOutcome
 }
 
 /// <summary>The values of a call, in words.</summary>
-internal sealed class CallValues(IReadOnlyList<CallArgument> arguments)
+public sealed class CallValues(IReadOnlyList<CallArgument> arguments)
 {
     public IReadOnlyList<CallArgument> Arguments => arguments;
 

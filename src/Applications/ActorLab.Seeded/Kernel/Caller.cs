@@ -6,7 +6,7 @@ using System.Text.RegularExpressions;
 namespace ActorLab.Seeded;
 
 /// <summary>Names the code that makes a call, for a sentence.</summary>
-internal static partial class Caller
+public static partial class Caller
 {
     /// <returns>Such as <c> in Mailer.Send (Mailer.cs, line 12), through TcpClient.Connect</c>; empty if nothing is known.</returns>
     public static string Here() => In(new StackTrace(fNeedFileInfo: true));

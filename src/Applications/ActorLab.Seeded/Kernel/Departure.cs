@@ -4,9 +4,9 @@ namespace ActorLab.Seeded;
 /// <param name="Lane">Its mailbox, thread or asynchronous method.</param>
 /// <param name="Number">How many steps that lane has queued before it.</param>
 /// <param name="Round">How often it has been stalled or has lost its turn, and was ready again.</param>
-internal readonly record struct StepName(string Lane, int Number, int Round);
+public readonly record struct StepName(string Lane, int Number, int Round);
 
-internal enum DepartureKind
+public enum DepartureKind
 {
     /// <summary>Younger work goes first. That takes no time, so it changes only the order.</summary>
     Wait,
@@ -19,7 +19,7 @@ internal enum DepartureKind
 }
 
 /// <summary>One way in which a run differs from first-come order. A list of them is a whole schedule, and can be shrunk.</summary>
-internal sealed record Departure(DepartureKind Kind, StepName Step)
+public sealed record Departure(DepartureKind Kind, StepName Step)
 {
     /// <summary>Of a wait: the last step that goes first; null to wait until nothing else is ready.</summary>
     public StepName? Until { get; init; }
@@ -35,7 +35,7 @@ internal sealed record Departure(DepartureKind Kind, StepName Step)
 }
 
 /// <summary>The kinds of moment at which a run in first-come order could do something else.</summary>
-internal enum SchedulingPoint
+public enum SchedulingPoint
 {
     /// <summary>A step begins that is more than the tick of a timer.</summary>
     Step,
@@ -60,13 +60,13 @@ internal enum SchedulingPoint
 /// <param name="At">The kind of point.</param>
 /// <param name="Number">How many of that kind come before it.</param>
 /// <param name="Stall">For how long; zero for until nothing else is ready.</param>
-internal sealed record Delay(SchedulingPoint At, int Number, TimeSpan Stall);
+public sealed record Delay(SchedulingPoint At, int Number, TimeSpan Stall);
 
 /// <summary>How many scheduling points of one kind a run has had: before the test's own code, up to its end, and in all.</summary>
-internal sealed record PointCount(int BeforeBody, int AfterBody, int All);
+public sealed record PointCount(int BeforeBody, int AfterBody, int All);
 
 /// <summary>A schedule in first-come order, but for what is listed.</summary>
-internal sealed record FirstCome(IReadOnlyList<Departure> Departures, IReadOnlyList<Delay> Delays)
+public sealed record FirstCome(IReadOnlyList<Departure> Departures, IReadOnlyList<Delay> Delays)
 {
     public static readonly FirstCome Plain = new([], []);
 }

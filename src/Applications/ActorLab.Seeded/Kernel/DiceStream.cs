@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>The independent streams of random numbers in a run. What a seed means depends on their numbers.</summary>
-internal enum DiceStream
+public enum DiceStream
 {
     NetworkLatency = 1,
     JournalLatency = 3,

@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>Something left the simulation, or would keep it from ending. The message is a sentence for the user.</summary>
-internal sealed class Escaped(string sentence) : Exception(sentence)
+public sealed class Escaped(string sentence) : Exception(sentence)
 {
     /// <summary>The name of the judge that takes this for a failure; null if it leaves a run undecided.</summary>
     public string? Judge { get; init; }

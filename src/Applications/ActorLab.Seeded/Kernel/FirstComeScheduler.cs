@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>Takes the oldest work first, but for the departures and delays of its plan. It needs the world's <see cref="Trail"/>.</summary>
-internal sealed class FirstComeScheduler : Scheduler
+public sealed class FirstComeScheduler : Scheduler
 {
     /// <summary>A wait ends after this many other steps, because they may be polling for the one that waits.</summary>
     private const int MaxOvertaken = 20_000;

@@ -7,7 +7,7 @@ namespace ActorLab.Seeded;
 /// The class that <see cref="StaticFieldRewriter"/> has given a type, as reflection sees it. It has an instance field for each static
 /// field of that type, and a method that returns the instance of the running process.
 /// </summary>
-internal sealed class Holder
+public sealed class Holder
 {
     /// <summary>The names of the nested classes for ordinary and for <c>[ThreadStatic]</c> fields.</summary>
     public const string OfProcess = "<Statics>", OfThread = "<ThreadStatics>";

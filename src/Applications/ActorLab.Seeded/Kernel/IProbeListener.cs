@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>Hears the probes in a traced process. The hooks are off meanwhile.</summary>
-internal interface IProbeListener
+public interface IProbeListener
 {
     /// <summary>A probed method of a library begins.</summary>
     /// <param name="method">Its name.</param>

@@ -4,7 +4,7 @@ using System.Runtime.Loader;
 namespace ActorLab.Seeded;
 
 /// <summary>The load context of a user's program, as the hooks see it.</summary>
-internal interface IUsersAssemblies
+public interface IUsersAssemblies
 {
     /// <summary>The program's assemblies that are loaded, packages included.</summary>
     IEnumerable<Assembly> Loaded { get; }

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace ActorLab.Seeded;
 
 /// <summary>What happens at a probe in the user's code, and which values its <see cref="ProbeFollower"/> gets.</summary>
-internal enum ProbeKind
+public enum ProbeKind
 {
     /// <summary>A method begins. The values are its arguments.</summary>
     Entry,
@@ -28,7 +28,7 @@ internal enum ProbeKind
 }
 
 /// <summary>What the code does with the task that a call returns.</summary>
-internal enum TaskUse
+public enum TaskUse
 {
     NoTask,
     Awaited,
@@ -42,7 +42,7 @@ internal enum TaskUse
 /// <param name="Kind">What happens there.</param>
 /// <param name="Method">The method that it is in, such as <c>Hits.Add</c>; empty for top-level statements.</param>
 /// <param name="Line">Its line.</param>
-internal sealed record ProbeSite(ProbeKind Kind, string Method, SourceLine Line)
+public sealed record ProbeSite(ProbeKind Kind, string Method, SourceLine Line)
 {
     /// <summary>Stands before the name of a parameter that need not be shown: an optional one, or the first of an extension.</summary>
     public const char Optional = '?';
@@ -77,4 +77,4 @@ internal sealed record ProbeSite(ProbeKind Kind, string Method, SourceLine Line)
 /// <summary>Hears the values at a probe. They are collected only if there is a follower, and so only in a traced run.</summary>
 /// <param name="Hears">See <see cref="ProbeKind"/>. A value that cannot be boxed is null.</param>
 /// <param name="Returns">Of a call: gets what it returns, or no value. It is not called if the call throws.</param>
-internal sealed record ProbeFollower(Action<object?[]> Hears, Action<object?[]>? Returns = null);
+public sealed record ProbeFollower(Action<object?[]> Hears, Action<object?[]>? Returns = null);

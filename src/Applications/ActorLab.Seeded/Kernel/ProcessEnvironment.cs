@@ -4,7 +4,7 @@ using System.Reflection;
 namespace ActorLab.Seeded;
 
 /// <summary>What .NET keeps once for a real process, and the simulation once for each of its own. A null leaves the real value.</summary>
-internal sealed class ProcessEnvironment
+public sealed class ProcessEnvironment
 {
     /// <summary>Begins the names of the variables by which the lab marks and instructs its children. No program sees them.</summary>
     public const string WorkerPrefix = "ACTORLAB_CHILD_";

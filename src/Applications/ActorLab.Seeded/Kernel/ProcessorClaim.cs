@@ -6,7 +6,7 @@ namespace ActorLab.Seeded;
 /// Keeps the calling thread, and all that it starts, on one processor. Only one thread of a run goes at a time, and Linux would wake the
 /// next on another processor, whose caches are cold. A locked file keeps other runs off that processor. It changes no step.
 /// </summary>
-internal sealed partial class ProcessorClaim(FileStream claim, byte[] allowed) : IDisposable
+public sealed partial class ProcessorClaim(FileStream claim, byte[] allowed) : IDisposable
 {
     private const int MaskBytes = 128, ThisThread = 0;
 

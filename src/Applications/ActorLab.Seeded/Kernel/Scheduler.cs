@@ -6,7 +6,7 @@ namespace ActorLab.Seeded;
 /// <param name="IsUsers">Whether the user's own code has queued it. Most work is that of libraries, so this gets more stalls.</param>
 /// <param name="Ticket">Null in a run without a <see cref="Trail"/>.</param>
 /// <param name="Cause">See <see cref="World.Cause"/>.</param>
-internal readonly record struct ReadyWork(
+public readonly record struct ReadyWork(
     SimulatedProcess Owner, object Work, bool IsUsers = false, Ticket? Ticket = null, Act? Cause = null)
 {
     /// <summary>The same object for all steps of one mailbox, thread or asynchronous method.</summary>
@@ -22,7 +22,7 @@ internal interface IBlockedThread
 /// Chooses the steps of one run. This class is <see cref="Strategy.Uniform"/>, and each other strategy changes a part of it. All stalls
 /// of a run share one budget, so no strategy makes a machine slower than <see cref="Scheduling.MaxStall"/> at once, and a tenth overall.
 /// </summary>
-internal class Scheduler(World world, long seed, TimeSpan maxStall)
+public class Scheduler(World world, long seed, TimeSpan maxStall)
 {
     private const int TicksPerStalledTick = 10;
 

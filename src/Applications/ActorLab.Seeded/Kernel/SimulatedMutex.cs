@@ -4,7 +4,7 @@ using Microsoft.Win32.SafeHandles;
 namespace ActorLab.Seeded;
 
 /// <summary>The state of a <see cref="Mutex"/>. A real one cannot be taken for a thread that waits, and a name makes it a file.</summary>
-internal sealed class SimulatedMutex
+public sealed class SimulatedMutex
 {
     private static readonly ConditionalWeakTable<SafeWaitHandle, SimulatedMutex> ByHandle = [];
 

@@ -4,13 +4,13 @@ using System.Runtime.InteropServices;
 namespace ActorLab.Seeded;
 
 /// <summary>Unwinds a thread after its run.</summary>
-internal sealed class ProcessEnded() : Exception("The simulated process has ended.");
+public sealed class ProcessEnded() : Exception("The simulated process has ended.");
 
 /// <summary>A failed <c>Debug.Assert</c> or <c>Trace.Assert</c>, under the name that <c>dotnet test</c> gives it.</summary>
 internal sealed class DebugAssertException(string message) : Exception(message);
 
 /// <summary>A simulated process. Work belongs to the process whose work queued it, and dies or pauses with it.</summary>
-internal sealed class SimulatedProcess
+public sealed class SimulatedProcess
 {
     public const int Aborted = 134;
     public const int Killed = 137;

@@ -9,7 +9,7 @@ namespace ActorLab.Seeded;
 /// <see cref="AssemblyCopies.Revision"/>.
 /// </summary>
 [StackTraceHidden]
-internal sealed unsafe class StaticFields
+public sealed unsafe class StaticFields
 {
     [ThreadStatic]
     private static StaticFields? _current;

@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 namespace ActorLab.Seeded;
 
 /// <summary>The hash of all that a run has done, and enough of each step to say where two runs diverge.</summary>
-internal sealed partial class StepLog
+public sealed partial class StepLog
 {
     private const int MaxKept = 2_000_000;
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>How a run chooses among the steps that are ready. Each kind reaches orders that the others almost never do.</summary>
-internal enum Strategy
+public enum Strategy
 {
     /// <summary>Each is equally likely, so the chance that one waits for n others is about 2^-n.</summary>
     Uniform,
@@ -22,7 +22,7 @@ internal enum Strategy
 /// <summary>Decides, together with a seed, the order of a run's steps.</summary>
 /// <param name="Strategy">How they are chosen.</param>
 /// <param name="MaxStall">The longest time for which work that is ready may wait.</param>
-internal sealed record Scheduling(Strategy Strategy, TimeSpan MaxStall)
+public sealed record Scheduling(Strategy Strategy, TimeSpan MaxStall)
 {
     /// <summary>What a collection of garbage or a throttled container does to a busy machine.</summary>
     public static readonly TimeSpan UsualStall = TimeSpan.FromMilliseconds(250);

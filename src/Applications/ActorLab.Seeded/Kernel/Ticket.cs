@@ -3,7 +3,7 @@ namespace ActorLab.Seeded;
 /// <summary>The steps of one mailbox, thread or asynchronous method, or those that such a lane starts in one way.</summary>
 /// <param name="name">Unique in its run.</param>
 /// <param name="title">What a sentence calls it.</param>
-internal sealed class Lane(string name, string title)
+public sealed class Lane(string name, string title)
 {
     private Dictionary<string, Lane>? _branches;
     private int _steps;
@@ -38,7 +38,7 @@ internal sealed class Lane(string name, string title)
 }
 
 /// <summary>What a <see cref="Trail"/> knows of one piece of work, from when it is queued until its step is over.</summary>
-internal sealed class Ticket(Lane lane, StepName name)
+public sealed class Ticket(Lane lane, StepName name)
 {
     public Lane Lane => lane;
 
@@ -92,7 +92,7 @@ internal sealed class Ticket(Lane lane, StepName name)
 /// <param name="From">The actor that sends it; null for other code.</param>
 /// <param name="To">The actor that gets it.</param>
 /// <param name="IsUsers">Whether the receiver is the user's own actor or a probe of the test.</param>
-internal sealed record Delivery(string Message, string? From, string To, bool IsUsers)
+public sealed record Delivery(string Message, string? From, string To, bool IsUsers)
 {
     /// <summary>The line of the user's code that sends it; null if a library does.</summary>
     public string? Line { get; init; }

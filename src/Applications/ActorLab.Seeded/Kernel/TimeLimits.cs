@@ -6,12 +6,12 @@ namespace ActorLab.Seeded;
 /// <summary>A moment at which a stall may matter, because a sleep or a time limit is running.</summary>
 /// <param name="Step">How many steps come before it.</param>
 /// <param name="Left">How long the sleep still lasts then. Null for a limit that did not run out, and for the end of a sleep.</param>
-internal sealed record StallTarget(int Step, TimeSpan? Left = null);
+public sealed record StallTarget(int Step, TimeSpan? Left = null);
 
 /// <summary>
 /// Finds the sleeps and time limits of a plain run, and the work that they wait for. A sleep is a timer or a timed wait that runs out.
 /// </summary>
-internal sealed class TimeLimits(World world)
+public sealed class TimeLimits(World world)
 {
     private const int MaxOpen = 10_000, MaxOfLibraries = 100;
 

@@ -7,14 +7,14 @@ namespace ActorLab.Seeded;
 /// <param name="Step">The step that was held back.</param>
 /// <param name="Until">Of a wait: the last step that went first. Of a switch: the user's line at which it came, if any.</param>
 /// <param name="Overtakers">Of a wait: all steps that went first, in order.</param>
-internal sealed record TracedDeparture(Departure Departure, string Step, string? Until, IReadOnlyList<StepName> Overtakers);
+public sealed record TracedDeparture(Departure Departure, string Step, string? Until, IReadOnlyList<StepName> Overtakers);
 
 /// <summary>
 /// Names each step of a run, and notes where the run departs from first-come order, whichever scheduler it has. A
 /// <see cref="FirstComeScheduler"/> with those departures takes the same steps.
 /// </summary>
 /// <param name="recordsTrace">Whether it also notes what each step does, and at which line. That is slow, and changes no step.</param>
-internal sealed class Trail(bool recordsTrace)
+public sealed class Trail(bool recordsTrace)
 {
     private const int MaxKept = 100_000;
 

@@ -4,7 +4,7 @@ namespace ActorLab.Seeded;
 
 // A step that blocks keeps its thread, with its stack and its locks, and other threads take the next steps. When the wait is over,
 // going on is a step like any other. So waits end in the order of their causes, and a lock keeps others out.
-internal sealed partial class World
+public sealed partial class World
 {
     /// <summary>A thread that has spun this long in one step, in units of about 10 ns, is waiting for another.</summary>
     private const int FreeSpins = 100_000;

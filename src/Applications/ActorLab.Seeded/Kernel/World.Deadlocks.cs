@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 // Says who waits for whom, when a run no longer moves.
-internal sealed partial class World
+public sealed partial class World
 {
     private const int MaxNamedThreads = 6;
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 // From one step to the next: timers run out, time moves on, and the scheduler picks among the work that is ready.
-internal sealed partial class World
+public sealed partial class World
 {
     private const long MaxRestlessSteps = 1_000_000;
 

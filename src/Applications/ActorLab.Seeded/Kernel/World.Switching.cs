@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 // What a scheduler may do beyond choosing: take the turn from a thread that could go on, and hold work back.
-internal sealed partial class World
+public sealed partial class World
 {
     /// <summary>The places for <see cref="MayPreempt"/> that are not in the user's code: see <see cref="SchedulingPoint"/>.</summary>
     public const int AfterSend = 0, BeforeAnswer = -1;

@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>A thread that a program has started.</summary>
-internal sealed class ProgramThread(Thread thread, SimulatedProcess owner)
+public sealed class ProgramThread(Thread thread, SimulatedProcess owner)
 {
     public Thread Thread => thread;
 
@@ -12,7 +12,7 @@ internal sealed class ProgramThread(Thread thread, SimulatedProcess owner)
 
 // The threads of a run. Those of a killed process stay where they are until the run is over, so that none of their code runs while
 // anybody could notice. Then all unwind, one after the other.
-internal sealed partial class World
+public sealed partial class World
 {
     private const int StackBytes = 8 << 20;
 

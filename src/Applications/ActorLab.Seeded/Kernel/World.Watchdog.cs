@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace ActorLab.Seeded;
 
 // The thread that called Run watches the run in real time, and finds out where a step that never ends has got to.
-internal sealed partial class World
+public sealed partial class World
 {
     private const int RemarkEverySeconds = 15;
     private const int BlockedAfterSeconds = 3;

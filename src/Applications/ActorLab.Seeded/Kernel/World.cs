@@ -8,7 +8,7 @@ namespace ActorLab.Seeded;
 /// Finalizers stay outside the run, but share locks with it. A thread waits for such a lock in real time, without a limit, because a
 /// limit would let the machine's load change the run.
 /// </remarks>
-internal sealed partial class World
+public sealed partial class World
 {
     public static readonly DateTime Epoch = new(2030, 1, 1, 0, 0, 0, DateTimeKind.Utc);
 
@@ -175,6 +175,12 @@ internal sealed partial class World
     public void After(TimeSpan delay, SimulatedProcess owner, Action work) => Arm(delay, owner, work);
 
     public void After(TimeSpan delay, SimulatedProcess owner, Alarm work) => Arm(delay, owner, work);
+
+    /// <summary>The alarms of a process that are set.</summary>
+    public IEnumerable<(Alarm Alarm, TimeSpan DueIn)> AlarmsOf(SimulatedProcess owner) =>
+        from timer in _timers.UnorderedItems
+        where timer.Element.Owner == owner && timer.Element.Work is Alarm { IsOff: false }
+        select ((Alarm)timer.Element.Work, new TimeSpan(timer.Priority.Due - _now));
 
     public void Schedule(TimeSpan delay, IKernelEvent happening) =>
         _timers.Enqueue(new(Driver, happening, Cause: Cause), (_now + delay.Ticks, _order++));

@@ -3,7 +3,7 @@ using System.Net;
 namespace ActorLab.Seeded;
 
 /// <summary>A machine of the simulated network. It owns all addresses that begin with its <see cref="Subnet"/>.</summary>
-internal sealed class Host(string name, int number)
+public sealed class Host(string name, int number)
 {
     private const int FirstFreePort = 40_000;
 

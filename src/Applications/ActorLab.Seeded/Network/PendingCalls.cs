@@ -3,7 +3,7 @@ namespace ActorLab.Seeded;
 /// <summary>The asynchronous calls that wait for one direction of a socket, oldest first. Each completes in a step of its own.</summary>
 /// <param name="socket">Its process takes those steps.</param>
 /// <param name="isReady">Whether the oldest call can get further.</param>
-internal sealed class PendingCalls(SimulatedSocket socket, Func<bool> isReady) : IThreadPoolWorkItem
+public sealed class PendingCalls(SimulatedSocket socket, Func<bool> isReady) : IThreadPoolWorkItem
 {
     private readonly List<Func<Action?>> _calls = [];
     private bool _isPosted;

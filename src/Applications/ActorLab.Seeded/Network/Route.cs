@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>One direction between two hosts.</summary>
-internal sealed class Route
+public sealed class Route
 {
     public bool IsCut { get; set; }
 

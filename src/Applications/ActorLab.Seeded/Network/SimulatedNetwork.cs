@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace ActorLab.Seeded;
 
 /// <summary>The hosts of a run, their names, and the routes between them. Processes with the same name are on the same host.</summary>
-internal sealed class SimulatedNetwork
+public sealed class SimulatedNetwork
 {
     /// <summary>No process has a file with so high a number, so a call that no hook catches fails, and reaches nothing real.</summary>
     public const int FirstDescriptor = 0x4000_0000;

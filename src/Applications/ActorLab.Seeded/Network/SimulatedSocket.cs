@@ -7,7 +7,7 @@ namespace ActorLab.Seeded;
 /// What a kernel keeps for any socket, with the errors of Linux. No call here waits: it says <see cref="SocketError.WouldBlock"/>, and the
 /// socket signals itself when something has changed.
 /// </summary>
-internal abstract class SimulatedSocket
+public abstract class SimulatedSocket
 {
     private const int UsualBuffer = 1 << 20;
     private const int MinBuffer = 4_096;

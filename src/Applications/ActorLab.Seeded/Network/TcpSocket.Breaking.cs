@@ -3,7 +3,7 @@ using System.Net.Sockets;
 namespace ActorLab.Seeded;
 
 // The ends of a connection that neither program has asked for.
-internal sealed partial class TcpSocket
+public sealed partial class TcpSocket
 {
     private TcpSocket? _peer;
 

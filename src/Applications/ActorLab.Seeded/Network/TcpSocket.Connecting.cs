@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace ActorLab.Seeded;
 
 // Listening and the handshake. As in a kernel, a listener's connections are made without its process, even during a pause.
-internal sealed partial class TcpSocket
+public sealed partial class TcpSocket
 {
     /// <summary>Linux tries again after 1, 2, 4 and so on seconds, and gives up after 127.</summary>
     private const int MaxAttempts = 7;

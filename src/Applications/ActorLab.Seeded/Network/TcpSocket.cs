@@ -3,7 +3,7 @@ using System.Net.Sockets;
 namespace ActorLab.Seeded;
 
 /// <summary>One end of a TCP connection, or a listener.</summary>
-internal sealed partial class TcpSocket(SimulatedNetwork network, SimulatedProcess owner, AddressFamily family)
+public sealed partial class TcpSocket(SimulatedNetwork network, SimulatedProcess owner, AddressFamily family)
     : SimulatedSocket(network, owner, family)
 {
     private readonly Queue<ReadOnlyMemory<byte>> _inbox = new();

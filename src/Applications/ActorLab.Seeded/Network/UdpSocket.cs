@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace ActorLab.Seeded;
 
 /// <summary>A UDP socket. Each datagram has its own latency, so they overtake each other. A cut or a full buffer loses them.</summary>
-internal sealed class UdpSocket(SimulatedNetwork network, SimulatedProcess owner, AddressFamily family)
+public sealed class UdpSocket(SimulatedNetwork network, SimulatedProcess owner, AddressFamily family)
     : SimulatedSocket(network, owner, family)
 {
     private const int MaxBytes = 65_507;

@@ -96,11 +96,11 @@ internal sealed class Wire(SimulatedNetwork network, TcpSocket from, TcpSocket t
     }
 }
 
-internal enum PacketKind
+public enum PacketKind
 {
     Data,
     End,
     Reset,
 }
 
-internal readonly record struct Packet(PacketKind Kind, ReadOnlyMemory<byte> Bytes);
+public readonly record struct Packet(PacketKind Kind, ReadOnlyMemory<byte> Bytes);

@@ -5,7 +5,7 @@ using Mono.Cecil.Rocks;
 namespace ActorLab.Seeded;
 
 /// <summary>Writes copies of .NET's own assemblies in which each hooked method first asks whether its thread belongs to a run.</summary>
-internal static class Patcher
+public static class Patcher
 {
     /// <param name="from">The folder of the installed runtime, which is only read.</param>
     /// <param name="to">Gets the changed assemblies.</param>

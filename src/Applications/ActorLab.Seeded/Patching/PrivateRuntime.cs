@@ -6,7 +6,7 @@ using static ActorLab.Seeded.RuntimeCache;
 namespace ActorLab.Seeded;
 
 /// <summary>A patched copy of the running .NET, in the user's cache folder. The installed one is only read.</summary>
-internal static class PrivateRuntime
+public static class PrivateRuntime
 {
     /// <summary>Raise it when <see cref="Patcher"/> writes something else for the same hooks.</summary>
     private const int Revision = 5;

@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace ActorLab.Seeded;
 
 /// <summary>The folder with the private copies of .NET. What is in it gets executed, so it is its owner's alone.</summary>
-internal static class RuntimeCache
+public static class RuntimeCache
 {
     public const string Prefix = "runtime-";
 

@@ -4,7 +4,7 @@ namespace ActorLab.Seeded;
 /// Joins the lab to the agent in one simulated process. The two are in different load contexts, so only .NET's types and this
 /// assembly's pass between them.
 /// </summary>
-internal sealed class AgentChannel(SimulatedProcess process)
+public sealed class AgentChannel(SimulatedProcess process)
 {
     public SimulatedProcess Process => process;
 
@@ -46,7 +46,7 @@ internal sealed class AgentChannel(SimulatedProcess process)
 }
 
 /// <summary>Joins the lab to one of a description's services.</summary>
-internal sealed class ServiceChannel
+public sealed class ServiceChannel
 {
     /// <summary>How much later it answers.</summary>
     public TimeSpan Delay { get; set; }

@@ -14,7 +14,7 @@ namespace ActorLab.Seeded;
 /// <param name="plan">What is changed.</param>
 /// <param name="cache">The folder for the copies.</param>
 /// <param name="remark">Told of an assembly that cannot be rewritten.</param>
-internal sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, string cache, Action<string> remark)
+public sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, string cache, Action<string> remark)
 {
     /// <summary>Raise it when rewriting gives something else for the same assembly and plan.</summary>
     public const int Revision = 6;
@@ -138,7 +138,7 @@ internal sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, s
             }
 
             remark(plan.Shared is null
-                ? $"{trouble}, so threads will not switch at its locks, and a story may lack its lines."
+                ? $"{trouble}, so threads will not switch at its locks, and a trace may lack its lines."
                 : $"{trouble}, so all simulated processes share its static fields. With --load-afresh they do not.");
             return null;
         }

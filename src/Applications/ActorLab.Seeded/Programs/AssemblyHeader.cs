@@ -6,7 +6,7 @@ namespace ActorLab.Seeded;
 /// <summary>What can be read of an assembly at once.</summary>
 /// <param name="Id">That of its module, which differs for every build.</param>
 /// <param name="References">The names of the assemblies that it refers to.</param>
-internal sealed record AssemblyHeader(Guid Id, IReadOnlyList<string> References)
+public sealed record AssemblyHeader(Guid Id, IReadOnlyList<string> References)
 {
     /// <returns>Null if the file is not an assembly.</returns>
     public static AssemblyHeader? Of(string library)

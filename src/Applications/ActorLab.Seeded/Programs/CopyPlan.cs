@@ -6,7 +6,7 @@ namespace ActorLab.Seeded;
 /// everything keeps them.
 /// </param>
 /// <param name="Probes">Null unless the program's runs may be traced.</param>
-internal sealed record CopyPlan(IReadOnlyList<string>? Shared, ProbePlan? Probes = null)
+public sealed record CopyPlan(IReadOnlyList<string>? Shared, ProbePlan? Probes = null)
 {
     /// <summary>The names of the packages that get <see cref="PreemptionPoints"/> too.</summary>
     public IReadOnlyList<string> Preempted { get; init; } = [];

@@ -3,7 +3,7 @@ using System.Reflection.PortableExecutable;
 namespace ActorLab.Seeded;
 
 /// <summary>Picks the file from which a copy of a program loads a package, so that it gets precompiled code if there is any.</summary>
-internal static class MachineCode
+public static class MachineCode
 {
     private static readonly HashSet<string> Loaded = [];
 

@@ -6,7 +6,7 @@ namespace ActorLab.Seeded;
 /// <summary>Says which file each assembly of a program comes from. The lab rewrites by this, and a worker loads by it.</summary>
 /// <param name="library">The program's dll.</param>
 /// <param name="extraFolder">A folder with more assemblies, such as the description's.</param>
-internal sealed class ProgramAssemblies(string library, string? extraFolder)
+public sealed class ProgramAssemblies(string library, string? extraFolder)
 {
     public const string Seeded = "ActorLab.Seeded", Agent = "ActorLab.Agent";
     public const string KnownAssemblies = "TRUSTED_PLATFORM_ASSEMBLIES", NativeFolders = "NATIVE_DLL_SEARCH_DIRECTORIES";

@@ -7,10 +7,10 @@ namespace ActorLab.Seeded;
 /// <summary>Returns the path of an assembly's rewritten copy, or its own if it needs none.</summary>
 /// <param name="library">The original.</param>
 /// <param name="isLoadedOnce">See <see cref="IUsersAssemblies.Rewritten"/>.</param>
-internal delegate string CopyFinder(string library, bool isLoadedOnce);
+public delegate string CopyFinder(string library, bool isLoadedOnce);
 
 /// <summary>A user's program and its packages, beside the lab's in one real process. All its simulated processes run this code.</summary>
-internal sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
+public sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
 {
     private const string DependencyFiles = "APP_CONTEXT_DEPS_FILES";
 

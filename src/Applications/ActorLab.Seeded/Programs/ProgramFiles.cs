@@ -6,7 +6,7 @@ namespace ActorLab.Seeded;
 /// <summary>What the two JSON files beside a built program say.</summary>
 /// <param name="Switches">The properties in its <c>runtimeconfig.json</c>.</param>
 /// <param name="Projects">The names of the assemblies that were built with it, and so are the user's own code.</param>
-internal sealed record ProgramFiles(IReadOnlyDictionary<string, string> Switches, IReadOnlySet<string> Projects)
+public sealed record ProgramFiles(IReadOnlyDictionary<string, string> Switches, IReadOnlySet<string> Projects)
 {
     private static readonly JsonDocumentOptions Lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
 

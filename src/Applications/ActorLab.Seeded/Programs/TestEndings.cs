@@ -4,7 +4,7 @@ namespace ActorLab.Seeded;
 /// <param name="kind">The name of the exception's type; empty if the framework does not say it.</param>
 /// <param name="message">Its message.</param>
 /// <param name="stack">Its stack trace.</param>
-internal sealed class TestFailed(string kind, string message, string stack) : Exception(message)
+public sealed class TestFailed(string kind, string message, string stack) : Exception(message)
 {
     public string Kind => kind;
 
@@ -14,4 +14,4 @@ internal sealed class TestFailed(string kind, string message, string stack) : Ex
 }
 
 /// <summary>The test's framework has skipped it, for this reason.</summary>
-internal sealed class TestSkipped(string reason) : Exception(reason);
+public sealed class TestSkipped(string reason) : Exception(reason);

@@ -2,7 +2,7 @@ namespace ActorLab.Seeded;
 
 /// <summary>What the lab asks of a simulated process that has tests.</summary>
 /// <param name="Method">The one method that is a test, as <c>--test</c> names it. Null if the project's framework finds the tests.</param>
-internal abstract record TestTask(string? Method)
+public abstract record TestTask(string? Method)
 {
     /// <summary>Hand the list of all tests, as JSON, to <paramref name="Listed"/>.</summary>
     public sealed record ListAll(string? Method, Action<string> Listed) : TestTask(Method);

@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 /// <summary>The random numbers of a simulation: SplitMix64, as in Core, which is not loaded into a user's process.</summary>
-internal struct Dice(ulong seed)
+public struct Dice(ulong seed)
 {
     private ulong _state = Scramble(seed);
 

@@ -8,7 +8,7 @@ namespace ActorLab.Seeded;
 /// Gives each simulated process its own string hashes, as a real process has. A module's calls of <c>GetHashCode</c> and of
 /// <see cref="HashCode"/> go through <see cref="ProcessHashes"/>.
 /// </summary>
-internal sealed class HashCallRewriter(ModuleDefinition module)
+public sealed class HashCallRewriter(ModuleDefinition module)
 {
     private readonly HolderWriter _references = new(module);
 

@@ -9,13 +9,13 @@ namespace ActorLab.Seeded;
 /// <param name="Name">Its own.</param>
 /// <param name="IsAsynchronous">Whether it returns a task, or a call of gRPC.</param>
 /// <param name="IsBoundary">Whether the call leaves the code at hand: for another assembly, through an interface, or by gRPC.</param>
-internal sealed record Callee(string Namespace, string Type, string Name, bool IsAsynchronous, bool IsBoundary);
+public sealed record Callee(string Namespace, string Type, string Name, bool IsAsynchronous, bool IsBoundary);
 
 /// <summary>Where the copies of a traced program's assemblies get <see cref="Probes"/>.</summary>
 /// <param name="Libraries">The names of the packages that get any.</param>
 /// <param name="Entries">Their methods that report their start, as <c>Namespace.Type.Method</c>.</param>
 /// <param name="IsProbedCall">Whether the user's calls of a method are reported.</param>
-internal sealed record ProbePlan(IReadOnlyList<string> Libraries, IReadOnlyList<string> Entries, Func<Callee, bool> IsProbedCall)
+public sealed record ProbePlan(IReadOnlyList<string> Libraries, IReadOnlyList<string> Entries, Func<Callee, bool> IsProbedCall)
 {
     public bool AddToLibrary(ModuleDefinition module)
     {

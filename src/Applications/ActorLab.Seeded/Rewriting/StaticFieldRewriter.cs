@@ -17,7 +17,7 @@ namespace ActorLab.Seeded;
 /// Code outside the simulation gets holders of its own, so neither a finalizer nor a <c>ToString</c> for a trace runs a constructor for a
 /// process.
 /// </remarks>
-internal sealed class StaticFieldRewriter(
+public sealed class StaticFieldRewriter(
     ModuleDefinition module, Func<FieldReference, FieldDefinition?> definitionOf, Func<TypeDefinition, bool> isShared)
 {
     private readonly HolderWriter _holders = new(module);

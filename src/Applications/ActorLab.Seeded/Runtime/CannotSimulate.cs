@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace ActorLab.Seeded;
 
 /// <summary>The simulation cannot be done here. The message is a sentence for the user.</summary>
-internal sealed class CannotSimulate(string sentence) : Exception(sentence)
+public sealed class CannotSimulate(string sentence) : Exception(sentence)
 {
     /// <summary>Whether the program has crashed the real process, as it would its own.</summary>
     public bool IsCrashOfProgram { get; init; }

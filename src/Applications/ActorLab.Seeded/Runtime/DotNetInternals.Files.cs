@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 // The rows for files: every call with a path that the core library or that for tar files makes to a Unix system.
-internal static partial class DotNetInternals
+public static partial class DotNetInternals
 {
     private const string Unix = "Interop+Sys";
 

@@ -5,7 +5,7 @@ using System.Runtime.CompilerServices;
 namespace ActorLab.Seeded;
 
 // The rows for sockets, names and certificates.
-internal static partial class DotNetInternals
+public static partial class DotNetInternals
 {
     private const string Sockets = "System.Net.Sockets";
     private const string SocketPal = $"{Sockets}.SocketPal";

@@ -1,7 +1,7 @@
 namespace ActorLab.Seeded;
 
 // The rows for files on Windows: the calls with a path that the core library and those for access control make to the system.
-internal static partial class DotNetInternals
+public static partial class DotNetInternals
 {
     private const string Kernel32 = "Interop+Kernel32";
     private const string Advapi32 = "Interop+Advapi32";

@@ -9,7 +9,7 @@ namespace ActorLab.Seeded;
 /// Every private member of .NET and ASP.NET Core that the lab relies on. A missing one is refused by name. The rows are constants, so that
 /// attributes can name them, and so that the agent of a real process can use them without loading this assembly.
 /// </summary>
-internal static partial class DotNetInternals
+public static partial class DotNetInternals
 {
     private const string WorkQueue = "System.Threading.ThreadPoolWorkQueue";
     private const string PlainCallback = "System.Threading.QueueUserWorkItemCallbackDefaultContext";

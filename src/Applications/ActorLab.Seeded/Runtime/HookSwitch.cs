@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace ActorLab.Seeded;
 
 /// <summary>Decides for each thread whether a hooked method of .NET runs its hook or its own code.</summary>
-internal static class HookSwitch
+public static class HookSwitch
 {
     /// <summary>The class that patching adds to the core library: this switch, and a pointer for each hook.</summary>
     public const string AddedClass = "System.SeededHooks";
@@ -22,7 +22,7 @@ internal static class HookSwitch
     private static extern ref bool Field([UnsafeAccessorType($"{AddedClass}, {RuntimeMember.CoreLibrary}")] object? owner);
 
     /// <summary>Until it is disposed, this thread calls .NET's own methods.</summary>
-    internal readonly ref struct Off : IDisposable
+    public readonly ref struct Off : IDisposable
     {
         private readonly bool _wasOn = IsOn;
 

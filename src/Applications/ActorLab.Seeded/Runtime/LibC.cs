@@ -5,7 +5,7 @@ namespace ActorLab.Seeded;
 /// <summary>
 /// The calls of the C library that confinement and simulated disks need. No hook sees them. All numbers here are those of Linux on x64.
 /// </summary>
-internal static unsafe partial class LibC
+public static unsafe partial class LibC
 {
     public const int ReadWrite = 2, OnlyPath = 0x20_0000, NoFollow = 0x2_0000, CloseOnExec = 0x8_0000;
 

@@ -7,7 +7,7 @@ namespace ActorLab.Seeded;
 /// <param name="Type">The full name of its type.</param>
 /// <param name="Name">For a method, with the types of its parameters, such as <c>Wait(Object,Int32)</c>.</param>
 /// <param name="Assembly">Where the type is defined.</param>
-internal sealed record RuntimeMember(string Type, string Name, string Assembly = RuntimeMember.CoreLibrary)
+public sealed record RuntimeMember(string Type, string Name, string Assembly = RuntimeMember.CoreLibrary)
 {
     public const string CoreLibrary = "System.Private.CoreLib";
 
@@ -51,7 +51,7 @@ internal sealed record RuntimeMember(string Type, string Name, string Assembly =
 /// <param name="IsBefore">Whether the method's own code still runs, after the hook.</param>
 /// <param name="ChangesThis">Whether the hook may put another object in the place of <c>this</c>.</param>
 /// <param name="IsAfter">Whether the hook runs after the method's own code.</param>
-internal sealed record HookSite(string Name, RuntimeMember Target, bool IsBefore = false, bool ChangesThis = false, bool IsAfter = false)
+public sealed record HookSite(string Name, RuntimeMember Target, bool IsBefore = false, bool ChangesThis = false, bool IsAfter = false)
 {
     /// <summary>How many parameters the hook has; null if that is not checked.</summary>
     public int? ParameterCount { get; init; }

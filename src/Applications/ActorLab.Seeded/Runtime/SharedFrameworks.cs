@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace ActorLab.Seeded;
 
 /// <summary>The folder with .NET's own libraries, and with those of ASP.NET Core.</summary>
-internal static class SharedFrameworks
+public static class SharedFrameworks
 {
     public const string AspNet = "Microsoft.AspNetCore.App";
 

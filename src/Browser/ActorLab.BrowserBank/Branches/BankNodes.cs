@@ -1,7 +1,7 @@
-using ActorLab.Applications;
 using ActorLab.BankCommands;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Inspection;
 
 namespace ActorLab.BrowserBank;
 
@@ -16,11 +16,6 @@ internal sealed class BankNodes(Func<LiveCluster> reach) : IBankHost
     {
         var cluster = reach();
         var bank = BranchRun.Of(cluster);
-        if (!bank.Code.Takes(request.Name))
-        {
-            throw new CommandFailed($"This request calls {BranchCode.SignatureOf(request.Name)}, which the class Branch lacks.");
-        }
-
         return bank.BranchOf(cluster[node]) is null
             ? throw new CommandFailed($"The branch on {node} is not open yet.")
             : bank.Customers.Ask(cluster[node], request, limit);

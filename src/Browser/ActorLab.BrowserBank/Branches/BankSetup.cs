@@ -1,7 +1,7 @@
 namespace ActorLab.BrowserBank;
 
 /// <summary>The nodes of a lesson run the bank, or only Akka's replicator.</summary>
-internal static class BankSetup
+public static class BankSetup
 {
     public const string Replicator = "crdt";
 

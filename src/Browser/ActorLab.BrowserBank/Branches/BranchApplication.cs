@@ -5,29 +5,22 @@ using ActorLab.Core;
 
 namespace ActorLab.BrowserBank;
 
-/// <summary>
-/// Actors that have a class <c>Branch</c> and no <c>Main</c>. These are the built-in bank, which so starts without a compiler or a host,
-/// and the code in links and browsers from before the page ran whole programs.
-/// </summary>
-/// <param name="code">A reader's assembly; null for the bank.</param>
-internal sealed class BranchApplication(byte[]? code = null) : IPageApplication
+/// <summary>The built-in bank. The page calls its <see cref="Bank.Branch"/>, so it starts without a compiler or a host.</summary>
+internal sealed class BranchApplication : IPageApplication
 {
-    public bool IsOwn => code is not null;
+    public bool IsOwn => false;
 
     public SettingFrame[] Parameters => ClusterSetup.Parameters;
 
-    /// <summary>A copy in which the settings' types are looked up. Each run has another.</summary>
-    private System.Reflection.Assembly Own => field ??= OwnAssemblies.LoadAfresh(code!)[0];
-
-    public bool IsOfProgram(System.Reflection.Assembly assembly) => assembly == typeof(Bank.Branch).Assembly || OwnAssemblies.Has(assembly);
+    public bool IsOfProgram(System.Reflection.Assembly assembly) => assembly == typeof(Bank.Branch).Assembly;
 
     public string SummaryOf(ClusterSetup setup) => setup.HasBank
         ? "A small bank: its accounts are sharded, and its tickets a singleton."
         : "Akka's replicator on each node. The commands of crdt change its values.";
 
-    public NodeSettings SettingsOf(string? hocon) => new(hocon, new BranchRules(IsOwn ? () => Own : null));
+    public NodeSettings SettingsOf(string? hocon) => new(hocon, new BranchRules());
 
-    public IApplicationRun Begin(LiveCluster cluster) => new BranchRun(cluster, new BranchCode(code));
+    public IApplicationRun Begin(LiveCluster cluster) => new BranchRun(cluster);
 
     public IEnumerable<Palette> PalettesOf(ClusterSetup setup, Func<LiveCluster> reach) =>
         [setup.HasBank ? new BankPalette(new BankNodes(reach)).Palette : NodeReplica.PaletteOver(reach)];

@@ -1,13 +1,11 @@
-using System.Reflection;
-using ActorLab.Applications;
 using ActorLab.Bank;
+using ActorLab.Inspection;
 using Akka.Actor;
 
 namespace ActorLab.BrowserBank;
 
 /// <summary>The rules for a <see cref="BranchApplication"/>, whose actor systems the page creates itself.</summary>
-/// <param name="own">Gives the reader's assembly; null for the built-in bank.</param>
-internal sealed class BranchRules(Func<Assembly>? own = null) : SettingRules
+public sealed class BranchRules : SettingRules
 {
     private static readonly string[] OfOwnActors =
         ["akka.extensions", "akka.actor.serializers.", "akka.actor.serialization-", "akka.actor.mailbox.", "akka.actor.deployment."];
@@ -16,11 +14,7 @@ internal sealed class BranchRules(Func<Assembly>? own = null) : SettingRules
 
     public override bool IsOverlay => false;
 
-    protected override bool HasOwnCode => own is not null;
-
-    /// <summary>The reader's code has no project, so any name of an assembly may mean it.</summary>
-    public override HoconSetting WithTypeNames(HoconSetting setting) =>
-        own is null ? setting : setting with { Path = Resolve(setting.Path), Value = Resolve(setting.Value) };
+    protected override bool HasOwnCode => false;
 
     protected override bool IsKnown(string path) => base.IsKnown(path) || BranchSettings.Defaults.GetValue(path)?.IsObject() == false;
 
@@ -42,7 +36,7 @@ internal sealed class BranchRules(Func<Assembly>? own = null) : SettingRules
             return "The page reads the log, at level INFO.";
         }
 
-        if (own is null && Matches(path, OfOwnActors))
+        if (Matches(path, OfOwnActors))
         {
             return "The bank's actors run here, and not yours.";
         }
@@ -55,11 +49,4 @@ internal sealed class BranchRules(Func<Assembly>? own = null) : SettingRules
         var needed = BranchSettings.Needed.GetValue(path) is { } value && value.IsString() ? value.GetString() : setting.Value;
         return base.WhyOverridden(setting) ?? (needed == setting.Value ? null : $"The page needs {needed}.");
     }
-
-    /// <summary>A name with an assembly has a comma, so it stands in quotes.</summary>
-    private string Resolve(string hocon) => string.Join('"', hocon.Split('"').Select(text =>
-        text.Split(',') is [[_, ..] name, _, ..] && name.All(letter => char.IsLetterOrDigit(letter) || letter is '.' or '+' or '_')
-        && own!().GetType(name) is not null
-            ? $"{name}, {own!().GetName().Name}"
-            : text));
 }

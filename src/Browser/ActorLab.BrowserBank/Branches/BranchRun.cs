@@ -1,7 +1,7 @@
-using ActorLab.Applications;
 using ActorLab.Bank;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 using Akka.Actor;
 
 namespace ActorLab.BrowserBank;
@@ -10,23 +10,16 @@ namespace ActorLab.BrowserBank;
 internal sealed class BranchRun : IApplicationRun
 {
     private readonly LiveCluster _cluster;
-    private readonly OwnLog? _own;
-    private readonly LongAwaits? _awaits;
-    private readonly Dictionary<NodeProcess, object> _branches = [];
+    private readonly Dictionary<NodeProcess, Branch> _branches = [];
     private readonly Dictionary<NodeProcess, NodeReplica> _replicas = [];
 
-    public BranchRun(LiveCluster cluster, BranchCode code)
+    public BranchRun(LiveCluster cluster)
     {
         _cluster = cluster;
-        _own = cluster.Log = code.Own is null ? null : new OwnLog([code.Own]);
-        _awaits = _own is null ? null : new LongAwaits(_own);
-        Code = code;
         Users = new AppWatch(cluster.Judges, startsEmpty: true);
-        Customers = new Customers(cluster.Loop, Setup, Users, code, BranchOf);
+        Customers = new Customers(cluster.Loop, Setup, Users, BranchOf);
         Tuning = Setup.HasBank ? ClusterTuning.None : NodeReplica.Tuning;
     }
-
-    public BranchCode Code { get; }
 
     public Customers Customers { get; }
 
@@ -37,7 +30,7 @@ internal sealed class BranchRun : IApplicationRun
 
     public AppWatch Users { get; }
 
-    public bool HasClients => _own is null || Setup.Rate > 0;
+    public bool HasClients => true;
 
     public string? Ending { get; private set; }
 
@@ -46,7 +39,7 @@ internal sealed class BranchRun : IApplicationRun
     public static BranchRun Of(LiveCluster cluster) => (BranchRun)cluster.Application;
 
     /// <summary>Null until the node's actors have started.</summary>
-    public object? BranchOf(RunningNode node) => _branches.GetValueOrDefault(node.Process);
+    public Branch? BranchOf(RunningNode node) => _branches.GetValueOrDefault(node.Process);
 
     /// <summary>Null outside lessons, and until the node's actors have started.</summary>
     public NodeReplica? ReplicaOf(RunningNode node) => _replicas.GetValueOrDefault(node.Process);
@@ -56,12 +49,6 @@ internal sealed class BranchRun : IApplicationRun
     public AkkaFrame Look(AkkaFrame frame, List<RunningNode> living)
     {
         Customers.Serving = living.FindAll(node => node.IsUp && BranchOf(node) is not null);
-        if (_own is not null)
-        {
-            _awaits!.Look(_cluster.Messages.State, reading: []);
-            return frame with { OwnLog = _own.Lines };
-        }
-
         return Setup.Lesson is null ? frame : frame with { Values = HeldValues.Of(this, living, _cluster.Stores) };
     }
 
@@ -71,14 +58,12 @@ internal sealed class BranchRun : IApplicationRun
     {
         try
         {
-            var settings = new BranchSettings(_cluster.Settings, Code.Own)
-                .For(node.Name, NodeAddresses.Ports.Keys.Take(Setup.Nodes), Tuning);
+            var settings = new BranchSettings(_cluster.Settings).For(node.Name, NodeAddresses.Ports.Keys.Take(Setup.Nodes), Tuning);
             var system = (ExtendedActorSystem)ActorSystem.Create(BankSettings.SystemName, settings);
             node.Attach(system, _cluster.Judges, Setup.Nodes);
-            _own?.Watch(system, node.Name);
-            if (Setup.HasBank && await Code.Open(system).ConfigureAwait(false) is { } branch)
+            if (Setup.HasBank)
             {
-                _branches[node.Process] = branch;
+                _branches[node.Process] = await Branch.Open(system).ConfigureAwait(false);
             }
 
             if (Setup.Lesson is not null)
@@ -90,8 +75,8 @@ internal sealed class BranchRun : IApplicationRun
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
-            var cause = _own is null ? "these settings" : "this code and these settings";
-            Ending ??= $"{node.Name} cannot start with {cause}: {SafeText.Shorten(error.GetBaseException().Message, 300).TrimEnd('.')}.";
+            var cause = SafeText.Shorten(error.GetBaseException().Message, 300).TrimEnd('.');
+            Ending ??= $"{node.Name} cannot start with these settings: {cause}.";
         }
     }
 }

@@ -1,15 +1,13 @@
-using System.Reflection;
 using ActorLab.Agent;
-using ActorLab.Applications;
 using ActorLab.Bank;
+using ActorLab.Inspection;
 using Akka.Configuration;
 
 namespace ActorLab.BrowserBank;
 
 /// <summary>Makes the settings of the actor systems that the page creates for a <see cref="BranchApplication"/>.</summary>
 /// <param name="settings">The reader's.</param>
-/// <param name="own">The reader's assembly; null for the built-in bank.</param>
-internal sealed class BranchSettings(NodeSettings settings, Assembly? own = null)
+internal sealed class BranchSettings(NodeSettings settings)
 {
     /// <summary>These win over the reader's. The inspector reads the log from the event stream.</summary>
     public static Config Needed { get; } = ConfigurationFactory.ParseString("""
@@ -29,22 +27,19 @@ internal sealed class BranchSettings(NodeSettings settings, Assembly? own = null
     /// <summary>All that a node's actor system is created with. Unless the reader names others, the first nodes are the seeds.</summary>
     public Config For(string node, IEnumerable<string> firstNodes, ClusterTuning? tuning = null)
     {
-        var rules = new BranchRules(own is null ? null : () => own);
-        List<HoconSetting> chosen = [SeedsOf(firstNodes), .. settings.UsedBy(node).Select(rules.WithTypeNames), .. tuning?.Settings ?? []];
+        List<HoconSetting> chosen = [SeedsOf(firstNodes), .. settings.UsedBy(node), .. tuning?.Settings ?? []];
         if (tuning?.Seeds is { } seeds)
         {
             chosen.Add(SeedsOf(seeds));
         }
 
         var hocon = new SettingOverrides(HoconSetting.ToConfig(chosen));
-        StoreOverrides.Apply(hocon, node, name => own is not null && name.EndsWith($", {own.GetName().Name}", StringComparison.Ordinal));
-        if (own is null)
+        StoreOverrides.Apply(hocon, node, isOwn: _ => false);
+
+        // The bank's small engine has no hook that puts any dispatcher on the event loop.
+        foreach (var dispatcher in chosen.Select(SettingRules.DispatcherIn).OfType<string>())
         {
-            // The bank's small engine has no hook that puts any dispatcher on the event loop.
-            foreach (var dispatcher in chosen.Select(SettingRules.DispatcherIn).OfType<string>())
-            {
-                hocon.SetText($"{dispatcher}.type", Needed.GetString("dispatcher"));
-            }
+            hocon.SetText($"{dispatcher}.type", Needed.GetString("dispatcher"));
         }
 
         return new FlatConfig(Needed).WithFallback(hocon.Result).WithFallback(Defaults);

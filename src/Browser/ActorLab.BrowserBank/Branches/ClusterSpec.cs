@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorLab.BankCommands;
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Playground;
 using ActorLab.Workbench;
 
@@ -11,7 +11,7 @@ namespace ActorLab.BrowserBank;
 internal static class ClusterSpec
 {
     /// <param name="run">The run.</param>
-    /// <param name="request">Has the application's <c>files</c>, the <c>requests</c> that its branch takes, and <c>xunit</c>.</param>
+    /// <param name="request">Has the bank's <c>files</c>, and <c>xunit</c>.</param>
     public static JsonObject Answer(ClusterRun run, JsonNode request)
     {
         var palettes = run.Commands.Palettes;
@@ -32,8 +32,8 @@ internal static class ClusterSpec
             steps.AddRange(faults.Select(fault => new PlayedStep.Fault(fault.At, fault.Action)));
         }
 
-        var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => verdict.Name);
-        var played = new PlayedBank(run.Setup.Nodes, [.. request.List("requests").Texts("A request")], steps, [.. broken])
+        var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == VerdictKind.Violated).Select(verdict => verdict.Name);
+        var played = new PlayedBank(run.Setup.Nodes, steps, [.. broken])
         {
             AnswersFrom = run.Setup.AnswersFrom * 1_000_000L,
         };
@@ -64,6 +64,6 @@ internal static class ClusterSpec
     }
 
     /// <summary>A spec's nodes have no lease.</summary>
-    private static bool FitsSpec(Applications.HoconSetting setting) =>
+    private static bool FitsSpec(Inspection.HoconSetting setting) =>
         setting is { Path: not SettingRules.SeedNodes, Value: not "lease-majority" } && !setting.Path.Split('.', '-').Contains("lease");
 }

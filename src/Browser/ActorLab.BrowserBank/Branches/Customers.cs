@@ -1,7 +1,8 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
+using ActorLab.Bank;
 using ActorLab.BankCommands;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using ActorLab.Seeded;
 
 namespace ActorLab.BrowserBank;
@@ -11,7 +12,6 @@ internal sealed class Customers
 {
     private const string Tickets = "tickets";
     private const int FirstAccounts = 30;
-    private const int MaxDraws = 100;
 
     /// <summary>A node gives up sooner, unless it is paused or dead.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3.5);
@@ -22,17 +22,15 @@ internal sealed class Customers
     private readonly EventLoop _loop;
     private readonly ClusterSetup _setup;
     private readonly AppWatch _watch;
-    private readonly BranchCode _code;
-    private readonly Func<RunningNode, object?> _branchOf;
+    private readonly Func<RunningNode, Branch?> _branchOf;
     private Dice _dice;
     private bool _hasOpened;
 
-    public Customers(EventLoop loop, ClusterSetup setup, AppWatch watch, BranchCode code, Func<RunningNode, object?> branchOf)
+    public Customers(EventLoop loop, ClusterSetup setup, AppWatch watch, Func<RunningNode, Branch?> branchOf)
     {
         _loop = loop;
         _setup = setup;
         _watch = watch;
-        _code = code;
         _branchOf = branchOf;
         Answers = setup.AnswersFrom is { } second ? new AnswerCheck(second) : null;
         _dice = new Dice(~(ulong)setup.Seed);
@@ -57,17 +55,20 @@ internal sealed class Customers
         return answer.Task;
     }
 
+    private static Task<long> Serve(Branch branch, BankRequest request, TimeSpan? limit) =>
+        (limit is { } patience ? branch.WithPatience(patience) : branch).Serve(request.Name, request.Account, request.Amount);
+
     private void Arrive()
     {
         _loop.After(TimeSpan.FromSeconds(1.0 / _setup.Rate), _loop.Driver, Arrive);
         var node = Serving.ElementAtOrDefault((int)_dice.Below(Serving.Count));
-        var request = Enumerable.Range(0, MaxDraws).Select(_ => Draw()).FirstOrDefault(drawn => _code.Takes(drawn.Name));
+        var request = Draw();
         if (!_hasOpened && (Serving.Count >= _setup.Nodes || _loop.Now >= OpensBy))
         {
             Open();
         }
 
-        if (_hasOpened && request is not null)
+        if (_hasOpened)
         {
             Send(node, request);
         }
@@ -77,7 +78,7 @@ internal sealed class Customers
     private void Open()
     {
         _hasOpened = true;
-        if (Serving.Count == 0 || !_code.Takes("balance"))
+        if (Serving.Count == 0)
         {
             return;
         }
@@ -85,8 +86,8 @@ internal sealed class Customers
         for (var number = 0; number < Math.Min(_setup.Accounts, FirstAccounts); number++)
         {
             var node = Serving[number % Serving.Count];
-            var read = new BankRequest("balance", $"account-{number}");
-            _loop.After(TimeSpan.FromMilliseconds(50 * number), node.Process, () => _code.Serve(_branchOf(node)!, read));
+            var account = $"account-{number}";
+            _loop.After(TimeSpan.FromMilliseconds(50 * number), node.Process, () => _ = _branchOf(node)!.BalanceOf(account));
         }
     }
 
@@ -116,8 +117,7 @@ internal sealed class Customers
         }
 
         _loop.After(limit ?? Patience, _loop.Driver, () => End(Outcome.Unknown, $"{node.Name} did not answer."));
-        _loop.Post(node.Process, new Action(() =>
-            _code.Serve(_branchOf(node)!, request, limit).ContinueWith(Hear, TaskScheduler.Default)));
+        _loop.Post(node.Process, new Action(() => Serve(_branchOf(node)!, request, limit).ContinueWith(Hear, TaskScheduler.Default)));
 
         void Hear(Task<long> answer)
         {

@@ -1,7 +1,7 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
 using ActorLab.Bank;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using Akka.Actor;
 
 namespace ActorLab.BrowserBank;

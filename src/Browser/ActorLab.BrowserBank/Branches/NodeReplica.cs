@@ -1,7 +1,7 @@
-using ActorLab.Applications;
 using ActorLab.Cluster.Crdt;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using Akka.Actor;
 using Akka.DistributedData;
 

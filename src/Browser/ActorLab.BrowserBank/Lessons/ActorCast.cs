@@ -1,6 +1,6 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserBank;
 

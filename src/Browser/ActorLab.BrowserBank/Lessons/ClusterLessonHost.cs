@@ -1,14 +1,14 @@
-using ActorLab.Applications;
 using ActorLab.BankCommands;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserBank;
 
 /// <summary>Runs a lesson on Akka.Cluster in the page. Time passes only while a command waits.</summary>
-internal sealed class ClusterLessonHost : BrowserLessonHost
+public sealed class ClusterLessonHost : BrowserLessonHost
 {
     private const long FormsWithinMicros = 60_000_000;
 

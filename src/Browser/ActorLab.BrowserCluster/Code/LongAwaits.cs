@@ -1,12 +1,12 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
+using ActorLab.Inspection;
 
 namespace ActorLab.BrowserCluster;
 
 /// <summary>
 /// Warns of a handler that has long been in an await. Such an actor holds no thread, so the run goes on, as it would on processes.
 /// </summary>
-internal sealed class LongAwaits(OwnLog log)
+public sealed class LongAwaits(OwnLog log)
 {
     private const int Seconds = 20;
 

@@ -6,7 +6,7 @@ using ActorLab.Playground;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>Loads a reader's code. Akka and its serializer remember types by name, so each copy gets a number in its name.</summary>
-internal static class OwnAssemblies
+public static class OwnAssemblies
 {
     private static readonly HashSet<Assembly> Loaded = [];
     private static int _loads;

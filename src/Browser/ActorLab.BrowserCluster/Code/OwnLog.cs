@@ -1,15 +1,15 @@
 using System.Reflection;
 using System.Text;
 using ActorLab.Agent;
-using ActorLab.Applications;
 using ActorLab.Core;
+using ActorLab.Inspection;
 using Akka.Actor;
 using Akka.Event;
 
 namespace ActorLab.BrowserCluster;
 
 /// <summary>What a reader's code logs or prints, with the failures of its actors and the messages of theirs that nobody handles.</summary>
-internal sealed class OwnLog : TextWriter
+public sealed class OwnLog : TextWriter
 {
     public const int MaxKept = 10_000;
     public const int MaxPrintedLength = 4_000;

@@ -1,6 +1,6 @@
 namespace ActorLab.BrowserCluster;
 
-internal enum PrintedAs
+public enum PrintedAs
 {
     Console,
 
@@ -12,4 +12,4 @@ internal enum PrintedAs
 }
 
 /// <summary>A line of a program's console, as its code or its reader wrote it.</summary>
-internal sealed record PrintedLine(TimeSpan At, string Node, PrintedAs Kind, string Text);
+public sealed record PrintedLine(TimeSpan At, string Node, PrintedAs Kind, string Text);

@@ -1,14 +1,13 @@
-using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
 using ActorLab.Playground;
 using ActorLab.Workbench;
 
 namespace ActorLab.BrowserCluster;
 
 /// <summary>The console at one moment of a run. No time passes while a command runs, so a request ends at a later moment.</summary>
-internal sealed class ClusterConsole
+public sealed class ClusterConsole
 {
     private readonly Set<NodeId> _ids;
     private readonly Func<LiveCluster> _reach;

@@ -1,8 +1,8 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserCluster;
 

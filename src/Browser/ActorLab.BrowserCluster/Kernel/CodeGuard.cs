@@ -25,7 +25,7 @@ public static class CodeGuard
     internal static bool HasRunInStep { get; private set; }
 
     /// <summary>The virtual time at which the reader's code last ran.</summary>
-    internal static TimeSpan LastRun { get; private set; }
+    public static TimeSpan LastRun { get; private set; }
 
     /// <summary>Where the reader's code was last seen in the present step; null if it has not run.</summary>
     internal static (string File, int Line)? Place => HasRunInStep ? _place : null;
@@ -73,7 +73,7 @@ public static class CodeGuard
     public static void StartThread(string file, int line) =>
         Halt((file, line), "starts a thread, which a browser cannot do: use a child actor, or Task.Run with PipeTo");
 
-    internal static void BeginMoment(TimeSpan end)
+    public static void BeginMoment(TimeSpan end)
     {
         _momentEnd = end;
         _ending = null;
@@ -126,11 +126,11 @@ public static class CodeGuard
     }
 
     /// <param name="reason">What the last line of the reader's code does, as the rest of a sentence.</param>
-    internal static void Refuse(string reason) => Halt(_place, reason);
+    public static void Refuse(string reason) => Halt(_place, reason);
 
     /// <summary>Ends the run after the present step, which goes on.</summary>
     /// <param name="reason">The rest of a sentence after "because".</param>
-    internal static string Stop(string reason) => _ending ??= $"The run was stopped, because {reason}.";
+    public static string Stop(string reason) => _ending ??= $"The run was stopped, because {reason}.";
 
     private static void Halt((string File, int Line) place, string reason) =>
         throw new CodeHalted(Stop($"line {place.Line} of {place.File} {reason}"));
@@ -143,4 +143,4 @@ public static class CodeGuard
 }
 
 /// <summary>Its message says why <see cref="CodeGuard"/> has ended the run.</summary>
-internal sealed class CodeHalted(string message) : Exception(message);
+public sealed class CodeHalted(string message) : Exception(message);

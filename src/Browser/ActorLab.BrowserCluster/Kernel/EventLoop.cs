@@ -11,7 +11,7 @@ namespace ActorLab.BrowserCluster;
 /// Runs the work of all nodes on one thread, in first-come order. When no work is ready, time jumps to the next timer.
 /// The simulated machine's <see cref="World"/> parks a real thread for each wait, which a browser cannot do.
 /// </summary>
-internal sealed class EventLoop
+public sealed class EventLoop
 {
     private const int MaxStepsAtOnce = 500_000;
     private const ulong HashPrime = 1_099_511_628_211;
@@ -89,6 +89,12 @@ internal sealed class EventLoop
     public void After(TimeSpan delay, LoopProcess owner, Action work) => Arm(delay, new Work(owner, work, Recorded.Cause));
 
     public void After(TimeSpan delay, LoopProcess owner, Alarm work) => Arm(delay + Lateness(), new Work(owner, work, Recorded.Cause));
+
+    /// <inheritdoc cref="World.AlarmsOf"/>
+    public IEnumerable<(Alarm Alarm, TimeSpan DueIn)> AlarmsOf(LoopProcess owner) =>
+        from timer in _timers.UnorderedItems
+        where timer.Element.Owner == owner && timer.Element.Item is Alarm { IsOff: false }
+        select ((Alarm)timer.Element.Item, new TimeSpan(timer.Priority - _now));
 
     /// <summary>In a variation, work takes time.</summary>
     public void TakeTime() => _now += Variation?.Delay(Now).Ticks ?? 0;

@@ -8,7 +8,7 @@ namespace ActorLab.BrowserCluster;
 /// Gives .NET's thread pool, timers, clocks and random numbers to the <see cref="EventLoop"/>. The site diverts these methods in its copy
 /// of the browser's runtime, with the simulated machine's <see cref="Patcher"/>.
 /// </summary>
-internal static unsafe class LoopHooks
+public static unsafe class LoopHooks
 {
     private const uint Never = uint.MaxValue;
     private const string Cryptography = "System.Security.Cryptography";
@@ -132,6 +132,10 @@ internal static unsafe class LoopHooks
     private sealed class TimerAlarm(object timer, uint period) : Alarm
     {
         public override bool IsOff => !Loop.Alarms.TryGetValue(timer, out var next) || next != this;
+
+        public override bool Repeats => period is not (0 or Never);
+
+        public override object Purpose => timer;
 
         public override void Execute()
         {

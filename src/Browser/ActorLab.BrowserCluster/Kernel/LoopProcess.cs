@@ -1,7 +1,7 @@
 namespace ActorLab.BrowserCluster;
 
 /// <summary>The owner of some of an <see cref="EventLoop"/>'s work. It can be paused and killed, as a real process can.</summary>
-internal class LoopProcess
+public class LoopProcess
 {
     /// <summary>The work that has become ready during a pause; null while it runs.</summary>
     public List<object>? Held { get; set; }

@@ -6,9 +6,9 @@ namespace ActorLab.BrowserCluster;
 public static class OwnEnvironment
 {
     /// <summary>Ends the running process of a program, and does not return. It does nothing for other code.</summary>
-    internal static Action<int>? Exiting { get; set; }
+    public static Action<int>? Exiting { get; set; }
 
-    internal static Func<string[]?>? CommandLine { get; set; }
+    public static Func<string[]?>? CommandLine { get; set; }
 
     public static void Exit(int code)
     {

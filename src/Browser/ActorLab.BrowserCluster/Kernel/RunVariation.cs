@@ -6,7 +6,7 @@ namespace ActorLab.BrowserCluster;
 /// Makes a run differ from the page's in all that differs between two real runs: chance, the date, the order in which threads get their
 /// turn, the time that work takes, and the facts of the machine. What such runs have in common can be expected of a real one.
 /// </summary>
-internal sealed class RunVariation
+public sealed class RunVariation
 {
     private const int MaxOvertaking = 4;
 
@@ -45,6 +45,9 @@ internal sealed class RunVariation
     public bool IsDepthFirst => _number < 3;
 
     public bool IsReversed => _number == 1;
+
+    /// <summary>Whether a query takes longer than a live one takes to poll again, as the first ones of a real process often do.</summary>
+    public bool HasSlowQueries => _number == 4;
 
     /// <summary>How late a piece of work or a timer is. Most are on time.</summary>
     public TimeSpan Lateness(TimeSpan now) => IsDepthFirst || _dice.Next() % 3 != 0 ? TimeSpan.Zero : Delay(now);

@@ -1,10 +1,11 @@
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserCluster;
 
 /// <summary>The property that a puzzle adds. Without it, an actor that never replies would pass, because it acknowledges nothing.</summary>
-internal sealed class AnswerCheck(int fromSecond)
+public sealed class AnswerCheck(int fromSecond)
 {
     public const string Name = LiveVerdict.AnswersName;
 
@@ -12,7 +13,7 @@ internal sealed class AnswerCheck(int fromSecond)
     private LiveVerdict? _broken;
     private long _answered;
 
-    public void Ended(Applications.PendingRequest pending, long now, Outcome outcome)
+    public void Ended(Inspection.PendingRequest pending, long now, Outcome outcome)
     {
         if (pending.Began < fromSecond * 1_000_000L)
         {
@@ -26,15 +27,15 @@ internal sealed class AnswerCheck(int fromSecond)
         else
         {
             var sentence = $"The request “{pending.Request.Text}” at {ClusterMoment.NameOf(pending.Began)} got no answer.";
-            _broken ??= new(Name, _claim, RunVerdict.Broken, now, sentence);
+            _broken ??= new(Name, _claim, VerdictKind.Violated, now, sentence);
         }
     }
 
     /// <summary>It takes the place of the check of lasting outages, because it demands more.</summary>
     public LiveVerdict[] AddTo(IEnumerable<LiveVerdict> others, long now) =>
-        [.. others.Where(verdict => verdict.Name != Applications.LastingOutages.Name), Verdict(now)];
+        [.. others.Where(verdict => verdict.Name != Inspection.LastingOutages.Name), Verdict(now)];
 
     private LiveVerdict Verdict(long now) => _broken ?? (_answered == 0
-        ? new(Name, _claim, RunVerdict.NotReached, 0, "No such request has ended yet.")
-        : new(Name, _claim, RunVerdict.Holds, now, $"{Counted.Of(_answered, "request")} answered."));
+        ? new(Name, _claim, VerdictKind.NotJudged, 0, "No such request has ended yet.")
+        : new(Name, _claim, VerdictKind.Holds, now, $"{Counted.Of(_answered, "request")} answered."));
 }

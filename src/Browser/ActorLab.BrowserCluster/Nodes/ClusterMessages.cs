@@ -1,12 +1,12 @@
 using System.Reflection;
 using ActorLab.Agent;
-using ActorLab.Applications;
+using ActorLab.Inspection;
 using Akka.Actor;
 
 namespace ActorLab.BrowserCluster;
 
 /// <summary>The part of the record that leads to one moment. Its steps and actors go when the page forgets it.</summary>
-internal sealed class MessageStretch(MessageStep[] steps, ActorsState after, AkkaLogLine[] printed)
+public sealed class MessageStretch(MessageStep[] steps, ActorsState after, AkkaLogLine[] printed)
 {
     public MessageStep[] Steps { get; private set; } = steps;
 
@@ -26,7 +26,7 @@ internal sealed class MessageStretch(MessageStep[] steps, ActorsState after, Akk
 }
 
 /// <summary>Records the messages of one <see cref="LiveCluster"/>.</summary>
-internal sealed class ClusterMessages : IRecordedHost
+public sealed class ClusterMessages : IRecordedHost
 {
     private readonly LiveCluster _cluster;
     private readonly EventLoop _loop;

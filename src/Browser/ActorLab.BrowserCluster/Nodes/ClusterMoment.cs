@@ -1,13 +1,12 @@
-using ActorLab.Applications;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
 using ActorLab.Playground;
 using ActorLab.Workbench;
 
 namespace ActorLab.BrowserCluster;
 
 /// <summary>All that was seen at one time. Looking back reads these, and runs nothing.</summary>
-internal sealed class ClusterMoment : Moment<ClusterMoment>
+public sealed class ClusterMoment : Moment<ClusterMoment>
 {
     /// <summary>The time between two moments.</summary>
     public const long Micros = 500_000;
@@ -41,6 +40,7 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
         cluster.Waiting.RemoveAll(reply => !reply.IsWaiting);
         Waiting = [.. cluster.Waiting];
         Ending = cluster.Application.Ending;
+        ExitCode = cluster.Application.ExitCode;
     }
 
     public long Time => Akka.Now;
@@ -98,6 +98,9 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
     /// <summary>Why the run cannot go on.</summary>
     public string? Ending { get; init; }
 
+    /// <inheritdoc cref="PlayFrame.ExitCode"/>
+    public int? ExitCode { get; }
+
     /// <summary>To the command that led here.</summary>
     public Reply? Reply { get; init; }
 
@@ -153,4 +156,4 @@ internal sealed class ClusterMoment : Moment<ClusterMoment>
 }
 
 /// <inheritdoc cref="RequestLog"/>
-internal sealed record RequestTotals(long Answered, long Lost, long OutageSeconds, string? Summary);
+public sealed record RequestTotals(long Answered, long Lost, long OutageSeconds, string? Summary);

@@ -6,7 +6,7 @@ using ActorLab.Playground;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>What a run starts from. Links store its JSON.</summary>
-internal sealed record ClusterSetup(long Seed, int Nodes, int Accounts, int Rate, string? Hocon)
+public sealed record ClusterSetup(long Seed, int Nodes, int Accounts, int Rate, string? Hocon)
 {
     public const string Name = "akka";
 

@@ -1,10 +1,10 @@
-using ActorLab.Applications;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserCluster;
 
 /// <summary>What the nodes of one <see cref="LiveCluster"/> run, with its clients and its checks.</summary>
-internal interface IApplicationRun
+public interface IApplicationRun
 {
     /// <summary>How many nodes start with the run.</summary>
     int FirstNodes { get; }
@@ -16,6 +16,9 @@ internal interface IApplicationRun
 
     /// <summary>Why the run cannot go on, as a sentence; null if it can.</summary>
     string? Ending { get; }
+
+    /// <inheritdoc cref="Core.PlayFrame.ExitCode"/>
+    int? ExitCode => null;
 
     /// <summary>Called when a node's process is created, which is a moment before it runs.</summary>
     /// <returns>The node's program. The process ends when its task does.</returns>

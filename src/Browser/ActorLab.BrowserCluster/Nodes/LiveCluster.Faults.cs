@@ -1,14 +1,13 @@
 using ActorLab.Agent;
 using ActorLab.Core;
 using ActorLab.Inspection;
-using ActorLab.Lab;
 using ActorLab.Workbench;
 using Akka.Actor;
 
 namespace ActorLab.BrowserCluster;
 
 // Applies and records faults. Nothing waits: the stage shows what follows.
-internal sealed partial class LiveCluster : IFaultHost
+public sealed partial class LiveCluster : IFaultHost
 {
     public static readonly TimeSpan StopsWithin = TimeSpan.FromSeconds(30);
 

@@ -1,13 +1,13 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserCluster;
 
 /// <summary>The nodes of one run, with their faults and judges. It only goes forward, and a new one ends it.</summary>
-internal sealed partial class LiveCluster
+public sealed partial class LiveCluster
 {
     private static readonly TimeSpan StartsWithin = TimeSpan.FromMilliseconds(400);
 

@@ -1,5 +1,5 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
+using ActorLab.Inspection;
 using Akka.Actor;
 
 namespace ActorLab.BrowserCluster;
@@ -8,7 +8,7 @@ namespace ActorLab.BrowserCluster;
 /// Holds and drops single messages between nodes, and strikes single writes. A message is stopped as it reaches its node, so remoting and
 /// its heartbeats notice nothing. Whatever Akka would deliver after a held message waits behind it.
 /// </summary>
-internal sealed class MessageFaults(LiveCluster cluster, ClusterMessages messages)
+public sealed class MessageFaults(LiveCluster cluster, ClusterMessages messages)
 {
     private const int MaxParked = 10_000;
 

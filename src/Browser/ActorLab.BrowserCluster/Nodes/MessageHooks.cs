@@ -8,7 +8,7 @@ namespace ActorLab.BrowserCluster;
 /// The methods of Akka at which the record of messages is written. They only watch, but for one: a message from another node that the
 /// reader holds is told to nobody, and is told again when it is released.
 /// </summary>
-internal static class MessageHooks
+public static class MessageHooks
 {
     private const string Core = "Akka", Cell = "Akka.Actor.ActorCell", Router = "Akka.Routing.RoutedActorCell";
     private const string Bus = "Akka.Event.EventBus`3", Writer = "Akka.Remote.EndpointWriter";

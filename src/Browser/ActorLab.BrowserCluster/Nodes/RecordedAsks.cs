@@ -1,5 +1,5 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
+using ActorLab.Inspection;
 
 namespace ActorLab.BrowserCluster;
 

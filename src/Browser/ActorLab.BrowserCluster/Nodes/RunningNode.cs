@@ -1,13 +1,13 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 using Akka.Actor;
 
 namespace ActorLab.BrowserCluster;
 
 /// <summary>A node, from the start of its process to its end.</summary>
-internal sealed class RunningNode(EventLoop loop, NodeProcess process)
+public sealed class RunningNode(EventLoop loop, NodeProcess process)
 {
     /// <summary>Ends the slices of the present starvation when it is replaced; null if the node is not starved.</summary>
     private object? _starvation;

@@ -6,7 +6,7 @@ namespace ActorLab.BrowserCluster;
 /// The service outside the cluster that keeps the leases, as Kubernetes or Azure would. A lease has one owner, until that owner releases it
 /// or has not renewed it for its time to live. The store never fails, but a partition can cut nodes off from it.
 /// </summary>
-internal sealed class LeaseStore
+public sealed class LeaseStore
 {
     /// <summary>Of a request, and again of its answer.</summary>
     public static readonly TimeSpan Latency = TimeSpan.FromMilliseconds(2);

@@ -3,7 +3,7 @@ using Akka.Actor;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>Which node listens where. All nodes are on one machine, so a port is enough to tell them apart.</summary>
-internal sealed class LoopNetwork
+public sealed class LoopNetwork
 {
     private readonly Dictionary<string, Address> _addresses = [];
     private readonly Dictionary<int, string> _owners = [];

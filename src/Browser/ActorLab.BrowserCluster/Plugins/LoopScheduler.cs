@@ -1,3 +1,4 @@
+using ActorLab.Agent;
 using ActorLab.Seeded;
 using Akka.Actor;
 using Akka.Configuration;
@@ -7,7 +8,7 @@ using Akka.Event;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>Akka's timers in virtual time. As with Akka's own scheduler, one is never early, and at most one tick late.</summary>
-internal sealed class LoopScheduler(Config config, ILoggingAdapter log) : SchedulerBase(config, log), IDisposable
+public sealed class LoopScheduler(Config config, ILoggingAdapter log) : SchedulerBase(config, log), IDisposable
 {
     private readonly EventLoop _loop = EventLoop.Current;
     private readonly TimeSpan _startedAt = EventLoop.Current.Now;
@@ -27,11 +28,14 @@ internal sealed class LoopScheduler(Config config, ILoggingAdapter log) : Schedu
 
     protected override void InternalScheduleTellOnce(
         TimeSpan delay, ICanTell receiver, object message, IActorRef sender, ICancelable cancelable) =>
-        InternalScheduleOnce(delay, () => Tell(receiver, message, sender), cancelable);
+        InternalScheduleTellRepeatedly(delay, TimeSpan.Zero, receiver, message, sender, cancelable);
 
     protected override void InternalScheduleTellRepeatedly(
         TimeSpan initialDelay, TimeSpan interval, ICanTell receiver, object message, IActorRef sender, ICancelable cancelable) =>
-        InternalScheduleRepeatedly(initialDelay, interval, () => Tell(receiver, message, sender), cancelable);
+        Arm(initialDelay, new Scheduled(this, () => Tell(receiver, message, sender), interval, cancelable)
+        {
+            Message = new ScheduledMessage(receiver, message),
+        });
 
     protected override void InternalScheduleOnce(TimeSpan delay, IRunnable action, ICancelable cancelable) =>
         InternalScheduleOnce(delay, action.Run, cancelable);
@@ -67,7 +71,13 @@ internal sealed class LoopScheduler(Config config, ILoggingAdapter log) : Schedu
 
     private sealed class Scheduled(LoopScheduler scheduler, Action action, TimeSpan interval, ICancelable? cancelable) : Alarm
     {
+        public ScheduledMessage? Message { get; init; }
+
         public override bool IsOff => scheduler._isStopped || cancelable is { IsCancellationRequested: true };
+
+        public override bool Repeats => interval > TimeSpan.Zero;
+
+        public override object Purpose => (object?)Message ?? action;
 
         public override void Execute()
         {
@@ -76,7 +86,7 @@ internal sealed class LoopScheduler(Config config, ILoggingAdapter log) : Schedu
                 return;
             }
 
-            if (interval > TimeSpan.Zero)
+            if (Repeats)
             {
                 scheduler._loop.Recorded.Cause = 0; // What has started it is no cause of each tick.
                 scheduler.Arm(interval, this);

@@ -14,7 +14,7 @@ internal sealed class FaultAdapter : ITransportAdapterProvider
 }
 
 /// <summary>Carries Akka's packets as TCP would: in order, without loss, and until one of the two processes ends.</summary>
-internal sealed class LoopTransport : Transport
+public sealed class LoopTransport : Transport
 {
     private static readonly TimeSpan MinLatency = TimeSpan.FromMicroseconds(200);
     private static readonly TimeSpan Jitter = TimeSpan.FromMilliseconds(1);

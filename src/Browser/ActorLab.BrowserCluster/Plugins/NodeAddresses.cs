@@ -3,7 +3,7 @@ using Akka.Actor;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>A node's host is its name, so Akka's log is easy to read: n3 is <c>akka.tcp://system@n3:2553</c>.</summary>
-internal static class NodeAddresses
+public static class NodeAddresses
 {
     public const int MaxNodes = 9;
 

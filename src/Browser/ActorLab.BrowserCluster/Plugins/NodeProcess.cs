@@ -3,7 +3,7 @@ using ActorLab.Agent;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>One life of a node, as the plugins see it. Akka creates those by their type names, so they look it up.</summary>
-internal sealed class NodeProcess(string name, LoopNetwork network, RunStores stores) : LoopProcess
+public sealed class NodeProcess(string name, LoopNetwork network, RunStores stores) : LoopProcess
 {
     public static NodeProcess Current => (NodeProcess)EventLoop.Current.Process;
 

@@ -3,7 +3,7 @@ using ActorLab.Agent;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>What the nodes of one run have stored. It outlasts their restarts, and is empty in the next run.</summary>
-internal sealed class RunStores
+public sealed class RunStores
 {
     /// <summary>In a browser, .NET keeps its files in memory. Tests run several clusters on one disk.</summary>
     private static readonly string DurableRoot = $"/tmp/actorlab-durable-{Environment.ProcessId}";

@@ -7,7 +7,7 @@ using Akka.Persistence.Journal;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>One node's journal plugin over the <see cref="SharedDatabase"/>.</summary>
-internal sealed class SharedJournal : AsyncWriteJournal
+public sealed class SharedJournal : AsyncWriteJournal
 {
     private readonly NodeProcess _process = NodeProcess.Current;
     private readonly ActorSystem _system = Context.System;

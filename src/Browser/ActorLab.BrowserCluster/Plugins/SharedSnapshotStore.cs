@@ -6,7 +6,7 @@ using Akka.Persistence.Snapshot;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>One node's snapshot store. With some settings, sharding saves one and then deletes the events before it.</summary>
-internal sealed class SharedSnapshotStore : SnapshotStore
+public sealed class SharedSnapshotStore : SnapshotStore
 {
     private readonly SharedDatabase _database = NodeProcess.Current.Stores.DatabaseOf(Context.Self.Path.Name);
     private readonly ActorSystem _system = Context.System;

@@ -1,12 +1,12 @@
-using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
 using ActorLab.Playground;
 
 namespace ActorLab.BrowserCluster;
 
 /// <summary>Makes the frames of a run: what a lab of an application would send, and also its branches.</summary>
-internal static class ClusterFrames
+public static class ClusterFrames
 {
     public static AboutFrame About(ClusterRun run) => new(
         run.Application.SummaryOf(run.Setup),
@@ -72,6 +72,7 @@ internal static class ClusterFrames
         return new PlayFrame(now.Number, run.Branch.Count - 1, now.Name, run.BranchNumber, [.. run.Tips.Select(TitleOf)], saved)
         {
             Ending = now.Ending,
+            ExitCode = now.ExitCode,
             Waiting = now.Ending is null ? Array.ConvertAll(now.Waiting, reply => reply.Id) : [],
             NextDue = now.Ending is null ? ahead?.Time ?? (now.Time + ClusterMoment.Micros) : null,
             NextCommand = ahead?.Command,
@@ -79,7 +80,7 @@ internal static class ClusterFrames
     }
 
     private static string TitleOf(ClusterMoment tip) =>
-        Array.Find(tip.Verdicts, verdict => verdict.Verdict == RunVerdict.Broken) is { } broken
+        Array.Find(tip.Verdicts, verdict => verdict.Verdict == VerdictKind.Violated) is { } broken
             ? $"{tip.Name}: {broken.Name} is broken"
             : tip.Name;
 }

@@ -9,7 +9,7 @@ namespace ActorLab.BrowserCluster;
 /// A run of the cluster, with its branches. The empty move lets half a second pass, and any other is a <see cref="TimedMove"/>.
 /// Akka cannot go back, so to go on from an earlier moment, new nodes take the same steps up to there.
 /// </summary>
-internal sealed class ClusterRun : Branches<ClusterMoment>
+public sealed class ClusterRun : Branches<ClusterMoment>
 {
     public const string TimePasses = "";
 

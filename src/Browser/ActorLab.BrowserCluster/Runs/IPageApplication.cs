@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>The code that the page runs on its nodes. One instance serves all runs of that code.</summary>
-internal interface IPageApplication
+public interface IPageApplication
 {
     /// <summary>Whether it is a reader's code, which <see cref="CodeGuard"/> must watch.</summary>
     bool IsOwn { get; }

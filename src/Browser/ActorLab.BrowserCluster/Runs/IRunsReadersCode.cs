@@ -1,7 +1,7 @@
 namespace ActorLab.BrowserCluster;
 
 /// <summary>The host of a lesson in which the reader edits a program.</summary>
-internal interface IRunsReadersCode
+public interface IRunsReadersCode
 {
     /// <summary>Takes the reader's version, which the next move runs.</summary>
     /// <param name="text">Its source.</param>

@@ -1,5 +1,5 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
+using ActorLab.Inspection;
 using ActorLab.Playground;
 
 namespace ActorLab.BrowserCluster;
@@ -8,7 +8,7 @@ namespace ActorLab.BrowserCluster;
 /// The step of the record that the page shows, within a run's moment. Looking at steps runs nothing. At the end of a branch, the nodes
 /// run on to the next step and halt there, so that the reader can act on it.
 /// </summary>
-internal sealed class MessageCursor(ClusterRun run)
+public sealed class MessageCursor(ClusterRun run)
 {
     private const long MaxWaitMicros = 30_000_000, MaxWaitWhileHeldMicros = 2_000_000;
     private const int MaxRecentSteps = 3_000, MaxLines = 200;

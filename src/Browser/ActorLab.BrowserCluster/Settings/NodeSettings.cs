@@ -1,11 +1,11 @@
-using ActorLab.Applications;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 using Akka.Configuration;
 
 namespace ActorLab.BrowserCluster;
 
 /// <summary>The reader's HOCON, divided into what takes effect and what does not.</summary>
-internal sealed class NodeSettings
+public sealed class NodeSettings
 {
     private readonly bool _isEdited;
     private readonly string _written;
@@ -41,8 +41,7 @@ internal sealed class NodeSettings
 
         foreach (var node in Used.Where(setting => HoconOutline.IsIn(setting.Path, "akka")).Select(setting => setting.Node).Distinct())
         {
-            var checkable = UsedBy(node).Where(setting => CanBeChecked(setting, rules)).Select(rules.WithTypeNames);
-            SettingValues.Require([.. checkable]);
+            SettingValues.Require([.. UsedBy(node).Where(setting => CanBeChecked(setting, rules))]);
         }
     }
 

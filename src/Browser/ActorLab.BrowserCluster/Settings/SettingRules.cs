@@ -1,10 +1,10 @@
-using ActorLab.Applications;
+using ActorLab.Inspection;
 using Akka.Actor;
 using Akka.Configuration;
 
 namespace ActorLab.BrowserCluster;
 
-internal enum IgnoredAs
+public enum IgnoredAs
 {
     /// <summary>Akka knows the key, but a browser cannot follow it, or another key wins.</summary>
     Overridden,
@@ -19,10 +19,10 @@ internal enum IgnoredAs
     Doubtful,
 }
 
-internal sealed record IgnoredSetting(string Key, int Line, IgnoredAs Kind, string Reason);
+public sealed record IgnoredSetting(string Key, int Line, IgnoredAs Kind, string Reason);
 
 /// <summary>Decides which of the reader's settings take effect in a browser. These are the rules for a whole program.</summary>
-internal class SettingRules
+public class SettingRules
 {
     public const string SeedNodes = "akka.cluster.seed-nodes";
 
@@ -87,9 +87,6 @@ internal class SettingRules
     /// <summary>The section that a setting names as a dispatcher; null for any other setting.</summary>
     public static string? DispatcherIn(HoconSetting setting) =>
         setting.Path.EndsWith("dispatcher", StringComparison.Ordinal) ? SectionIn(setting) : null;
-
-    /// <summary>The setting with the names under which the types of the reader's code are found here.</summary>
-    public virtual HoconSetting WithTypeNames(HoconSetting setting) => setting;
 
     /// <returns>For each setting, why it has no effect or is doubtful; null if it is fine.</returns>
     public List<IgnoredSetting?> Judge(List<HoconSetting> all)
@@ -213,7 +210,7 @@ internal class SettingRules
     {
         var namesType = Matches(setting.Path, ["*-class", "*mailbox-type", "*supervisor-strategy", "akka.actor.serializers."])
             && !setting.Path.EndsWith(StoreOverrides.LeaseClass, StringComparison.Ordinal);
-        if (!namesType || setting.Value == "\"\"" || HasType(WithTypeNames(setting).Value.Trim('"')))
+        if (!namesType || setting.Value == "\"\"" || HasType(setting.Value.Trim('"')))
         {
             return null;
         }

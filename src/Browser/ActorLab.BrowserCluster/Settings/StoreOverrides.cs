@@ -5,7 +5,7 @@ using Akka.Configuration.Hocon;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>Gives an actor system the page's lease and durable store, in place of any whose class is not the reader's own.</summary>
-internal static class StoreOverrides
+public static class StoreOverrides
 {
     public const string Durable = "akka.cluster.distributed-data.durable";
     public const string DurableClass = "store-actor-class";

@@ -1,9 +1,11 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Inspection;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
 
@@ -80,7 +82,7 @@ internal sealed class DescribedClients
     {
         if (Phase == ClientsPhase.Finished)
         {
-            var broken = running.FindAll(verdict => verdict.Verdict == RunVerdict.Broken || verdict.Name == ProgramRequests.Name);
+            var broken = running.FindAll(verdict => verdict.Verdict == VerdictKind.Violated || verdict.Name == ProgramRequests.Name);
             running = [.. broken, .. _final.Where(verdict => !broken.Exists(other => other.Name == verdict.Name))];
         }
         else if (Phase == ClientsPhase.Finishing || _manifest.Demands.Scenario.Length > 0)
@@ -88,7 +90,7 @@ internal sealed class DescribedClients
             var (name, sentence) = Phase == ClientsPhase.Finishing
                 ? ("Whole History", "The nodes recover, and then the last reads are sent.")
                 : (ScenarioPlayer.Name, "Its steps are under way.");
-            running.Add(new LiveVerdict(name, "", RunVerdict.Undecided, 0, sentence));
+            running.Add(new LiveVerdict(name, "", VerdictKind.Undecided, 0, sentence));
         }
 
         return _answers?.AddTo(running, now) ?? [.. running];
@@ -233,9 +235,9 @@ internal sealed class DescribedClients
     {
         List<LiveVerdict> verdicts =
             [.. result.Findings.Select(finding => (finding with { At = finding.At + result.Began }).ToVerdict(Reported.Now))];
-        if (result.Verdict == RunVerdict.Undecided && !verdicts.Exists(verdict => verdict.Verdict == RunVerdict.Undecided))
+        if (result.Verdict == VerdictKind.Undecided && !verdicts.Exists(verdict => verdict.Verdict == VerdictKind.Undecided))
         {
-            verdicts.Add(new LiveVerdict("Evidence", "", RunVerdict.Undecided, 0, result.Sentence));
+            verdicts.Add(new LiveVerdict("Evidence", "", VerdictKind.Undecided, 0, result.Sentence));
         }
 
         return [.. verdicts];

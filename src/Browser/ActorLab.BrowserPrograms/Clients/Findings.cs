@@ -1,4 +1,4 @@
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
 

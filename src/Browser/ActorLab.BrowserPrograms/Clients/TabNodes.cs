@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorLab.Agent;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;

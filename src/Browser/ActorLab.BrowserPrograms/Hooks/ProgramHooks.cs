@@ -9,7 +9,7 @@ namespace ActorLab.BrowserPrograms;
 /// The methods of Akka that are hooked for a reader's program. They only supply settings and watch. The site patches the assemblies of
 /// the engine for programs with these and the other <see cref="Owners"/>.
 /// </summary>
-internal static class ProgramHooks
+public static class ProgramHooks
 {
     private const string Create = "CreateAndStartSystem(String,Config,ActorSystemSetup)";
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using ActorLab.Agent;
-using ActorLab.Applications;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
 

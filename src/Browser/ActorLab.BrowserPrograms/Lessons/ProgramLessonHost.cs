@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
 
@@ -15,14 +15,14 @@ namespace ActorLab.BrowserPrograms;
 /// <param name="Text">That source, with any edit.</param>
 /// <param name="Lines">The commands since it was opened.</param>
 /// <param name="Moment">What they have led to.</param>
-internal sealed record ProgramPosition(string File, string Text, Seq<string> Lines, ClusterMoment Moment)
+public sealed record ProgramPosition(string File, string Text, Seq<string> Lines, ClusterMoment Moment)
 {
     /// <summary>After an edit, the commands of the version before. They include those that this version could not take.</summary>
     public Seq<string>? Repeated { get; init; }
 }
 
 /// <summary>Runs a lesson on ordinary programs in the page.</summary>
-internal sealed class ProgramLessonHost(JsonNode source, Action<string> report) : BrowserLessonHost(report), IRunsReadersCode
+public sealed class ProgramLessonHost(JsonNode source, Action<string> report) : BrowserLessonHost(report), IRunsReadersCode
 {
     private const long StartsWithinMicros = 10_000_000;
     private const int MaxLetters = 200;

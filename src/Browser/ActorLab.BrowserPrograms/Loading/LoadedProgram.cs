@@ -19,6 +19,7 @@ internal sealed class LoadedProgram
     {
         Assemblies = OwnAssemblies.LoadAfresh(code.Assemblies);
         Current = this;
+        CurrentProcess.IsOfProgram = OwnAssemblies.Has;
         FakeData = new FakeData(Assemblies);
         NeedsOwnAddresses = code.Assemblies.Any(NamesMembersByAddress);
         _description = FindDescription();

@@ -20,6 +20,11 @@ internal sealed class TabAgent(RunningNode node, NodeStart start, LoadedProgram 
         Cluster = node.Membership!;
     }
 
+    public override IEnumerable<SetTimer> HostTimers() =>
+        from set in EventLoop.Current.AlarmsOf(node.Process)
+        where set.Alarm.Purpose is not null
+        select new SetTimer(set.Alarm.Purpose!, set.DueIn, set.Alarm.Repeats);
+
     public override ClusterApp LoadDescription() => program.CreateDescription();
 
     public override string NameOf(Address address) => node.Process.Network.NameOf(address);

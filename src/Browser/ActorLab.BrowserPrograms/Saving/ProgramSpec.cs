@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
-using ActorLab.Lab;
+using ActorLab.Checking;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
 
@@ -26,7 +27,7 @@ internal static class ProgramSpec
 
         var needs = printed is null ? $"the package {xunit.Kit}" : "the test project that comes with it";
         List<string> lines = [$"// Saved from a run in ActorLab. It needs {needs} and xunit {xunit.Number}."];
-        var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken).Select(verdict => verdict.Name);
+        var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == VerdictKind.Violated).Select(verdict => verdict.Name);
         if (string.Join(", ", broken) is not "" and var names)
         {
             lines.Add($"// That run broke: {Literals.Printable(names)}.");

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
 using ActorLab.Playground;
 using ActorLab.Workbench;
 
@@ -37,7 +37,7 @@ internal static class SimulatedSpec
         }
 
         var description = program.Manifest is { } manifest ? $"global::{manifest.Type.Replace('+', '.')}" : "SavedNodes";
-        var missed = run.Now.Verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken).ToList() is [{ Name: AnswerCheck.Name }];
+        var missed = run.Now.Verdicts.Where(verdict => verdict.Verdict == VerdictKind.Violated).ToList() is [{ Name: AnswerCheck.Name }];
         var words = string.Join(", ", arguments.Select(secrets.ExpressionOf));
         return $$"""
             using ActorLab.Testing;

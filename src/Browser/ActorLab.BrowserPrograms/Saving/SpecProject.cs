@@ -1,6 +1,6 @@
 using System.Security;
-using ActorLab.Lab;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using ActorLab.Lab;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
 

@@ -21,6 +21,9 @@ internal sealed class SharedQueries : IReadJournalProvider
     public const string JournalKey = "write-plugin";
     public const string RefreshKey = "refresh-interval";
 
+    /// <summary>A little more than the usual <see cref="RefreshKey"/>.</summary>
+    private static readonly TimeSpan SlowQuery = TimeSpan.FromSeconds(1.2);
+
     private static readonly ConditionalWeakTable<object, SharedQueries> OfJournals = [];
 
     private readonly ExtendedActorSystem _system;
@@ -93,6 +96,11 @@ internal sealed class SharedQueries : IReadJournalProvider
                 }
 
                 await Task.Delay(_refresh).ConfigureAwait(false);
+            }
+
+            if (!isLive && EventLoop.Current.Variation is { HasSlowQueries: true })
+            {
+                await Task.Delay(SlowQuery).ConfigureAwait(false);
             }
 
             var page = await _faults.Read(() => Task.FromResult(read(before?.End))).ConfigureAwait(false);

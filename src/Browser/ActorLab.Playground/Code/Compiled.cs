@@ -5,7 +5,7 @@ using Mono.Cecil;
 namespace ActorLab.Playground;
 
 /// <summary>A reader's code as assemblies. The last has the algorithm, and may use those before it.</summary>
-internal sealed record Compiled(params byte[][] Assemblies)
+public sealed record Compiled(params byte[][] Assemblies)
 {
     public static Compiled Parse(string text) => new([.. text.Split(' ').Select(Convert.FromBase64String)]);
 

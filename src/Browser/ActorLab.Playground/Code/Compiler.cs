@@ -5,7 +5,7 @@ namespace ActorLab.Playground;
 
 /// <summary>Compiles what a reader has written or changed. It runs none of it.</summary>
 /// <param name="read">Gives the bytes of an assembly, by name.</param>
-internal sealed class Compiler(Func<string, byte[]> read)
+public sealed class Compiler(Func<string, byte[]> read)
 {
     public const string ChangedPart = "ActorLab.Edited.Part";
 
@@ -20,8 +20,6 @@ internal sealed class Compiler(Func<string, byte[]> read)
         global using System.Collections.Generic;
         global using System.Linq;
         global using System.Threading.Tasks;
-        global using EditorBrowsableAttribute = System.ComponentModel.EditorBrowsableAttribute;
-        global using EditorBrowsableState = System.ComponentModel.EditorBrowsableState;
         [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("{Whole}")]
         """;
 
@@ -34,11 +32,6 @@ internal sealed class Compiler(Func<string, byte[]> read)
         global using ActorLab.Core;
         global using ActorLab.Exercises;
         global using Timer = ActorLab.Core.Timer;
-        """;
-
-    private const string UsingsOfActors = """
-        global using System.IO;
-        global using System.Threading;
         """;
 
     /// <summary>Stands in for the command line, so that the same file runs here and with <c>dotnet run</c>.</summary>
@@ -66,16 +59,7 @@ internal sealed class Compiler(Func<string, byte[]> read)
     [
         "System.Private.CoreLib", "System.Runtime", "System.Collections", "System.Collections.Immutable", "System.Collections.Concurrent",
         "System.Linq", "System.Memory", "System.Text.Json", "System.Security.Cryptography", "System.Runtime.Numerics",
-    ];
-
-    private static readonly string[] LibrariesOfRoles =
-        ["System.IO.Hashing", "MemoryPack.Core", "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models"];
-
-    private static readonly string[] LibrariesOfActors =
-    [
-        "netstandard", "System.Console", "System.Linq.Expressions", "System.Private.Uri", "System.Text.RegularExpressions",
-        "System.Threading", "System.Threading.Channels", "Newtonsoft.Json", "Akka", "Akka.Remote", "Akka.Cluster", "Akka.Cluster.Tools",
-        "Akka.Cluster.Sharding", "Akka.Coordination", "Akka.DistributedData", "Akka.Persistence",
+        "System.IO.Hashing", "MemoryPack.Core", "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models",
     ];
 
     private static readonly string[] LibrariesOfExhibits =
@@ -113,20 +97,13 @@ internal sealed class Compiler(Func<string, byte[]> read)
             return parts;
         }
 
-        var (assembly, mistakes) = Emit(NameOf(kind), kind, files, paths);
-        if (assembly is null)
-        {
-            return (null, mistakes);
-        }
-
-        return (new Compiled(kind == CodeKind.Actors ? GuardCalls.Add(assembly, read) : LineMarks.Add(assembly, read)), mistakes);
+        var (assembly, mistakes) = Emit(Whole, kind, files, paths);
+        return (assembly is null ? null : new Compiled(LineMarks.Add(assembly, read)), mistakes);
     }
 
     /// <summary>For the editor's questions about the changed files. A program has <see cref="Programs"/> instead.</summary>
     public CSharpCompilation CompilationOf(CodeKind kind, Dictionary<string, string> files, IEnumerable<string> changed) =>
-        CompilationOf(NameOf(kind), kind, files, PathsOf(kind, files, changed));
-
-    private static string NameOf(CodeKind kind) => kind == CodeKind.Actors ? Actors : Whole;
+        CompilationOf(Whole, kind, files, PathsOf(kind, files, changed));
 
     private List<string> PathsOf(CodeKind kind, Dictionary<string, string> files, IEnumerable<string> changed) =>
         kind == CodeKind.Classic ? _dependents.Of(files, changed) : [.. files.Keys];
@@ -178,7 +155,6 @@ internal sealed class Compiler(Func<string, byte[]> read)
         {
             CodeKind.Own => CommandLine,
             CodeKind.Exercise => UsingsOfExercises,
-            CodeKind.Actors => UsingsOfActors,
             _ => usesExhibits ? "" : UsingsOfAlgorithms,
         };
         List<SyntaxTree> trees =
@@ -191,8 +167,7 @@ internal sealed class Compiler(Func<string, byte[]> read)
             nullableContextOptions: NullableContextOptions.Annotations, concurrentBuild: false, warningLevel: 0);
         var extensions = paths.Where(_ => kind == CodeKind.Classic).SelectMany(path => ExtensionClasses.In(files[path]))
             .Select(extension => extension.Class).ToSet();
-        var references = Libraries
-            .Concat(kind == CodeKind.Actors ? LibrariesOfActors : LibrariesOfRoles.Concat(usesExhibits ? LibrariesOfExhibits : []))
+        var references = Libraries.Concat(usesExhibits ? LibrariesOfExhibits : [])
             .Select(library => _inputs.ReferenceTo(library, library is "ActorLab.Algorithms" or "ActorLab.Exhibits" ? extensions : []));
         if (!_compilations.TryGetValue(name, out var last) || !last.References.SequenceEqual(references)
             || last.Options.OutputKind != options.OutputKind)

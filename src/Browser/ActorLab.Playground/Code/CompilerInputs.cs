@@ -1,3 +1,4 @@
+using ActorLab.Seeded;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -7,7 +8,7 @@ namespace ActorLab.Playground;
 
 /// <summary>Keeps parsed files and opened libraries from one compilation to the next, because a browser reads both slowly.</summary>
 /// <param name="read">Gives the bytes of an assembly, by name.</param>
-internal sealed class CompilerInputs(Func<string, byte[]> read)
+public sealed class CompilerInputs(Func<string, byte[]> read)
 {
     private const int MaxErrors = 50;
 
@@ -35,7 +36,9 @@ internal sealed class CompilerInputs(Func<string, byte[]> read)
         var key = $"{name} {replaced}";
         if (!_references.TryGetValue(key, out var reference))
         {
-            var image = replaced.IsEmpty ? read(name) : ExtensionClasses.MovedAside(read(name), replaced);
+            var image = name == "ActorLab.Agent" ? PublicApi.Restrict(read(name))
+                : replaced.IsEmpty ? read(name)
+                : ExtensionClasses.MovedAside(read(name), replaced);
             _references[key] = reference = MetadataReference.CreateFromImage(image);
         }
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>Finds the files that must be compiled again after a change. A browser compiles slowly, so the others are not.</summary>
-internal sealed class Dependents
+public sealed class Dependents
 {
     private static readonly string[] Declarers = ["class", "record", "struct", "interface", "enum"];
 

@@ -1,11 +1,13 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
+using ActorLab.Checking;
 using ActorLab.Exercises;
+using ActorLab.Exhibits;
 
 namespace ActorLab.Playground;
 
 /// <summary>The exercises of <c>lab grade</c>, without the part that needs real processes.</summary>
-internal static class Grading
+public static class Grading
 {
     public static IEnumerable<(string Name, string Summary)> Tasks => Submission.Tasks.Select(task => (task.Name, task.Summary));
 
@@ -23,12 +25,12 @@ internal static class Grading
         }
 
         var grader = Grader.WithoutProcesses(submission);
-        var graded = grader.InProcess(part, Lab.Grade.Blank(submission.Task).Parts[index], CancellationToken.None);
+        var graded = grader.InProcess(part, Exhibits.Grade.Blank(submission.Task).Parts[index], CancellationToken.None);
         return new JsonObject
         {
             ["name"] = graded.Name,
             ["summary"] = graded.Summary,
-            ["holds"] = graded.Verdict switch { RunVerdict.Holds => true, RunVerdict.Broken => false, _ => null },
+            ["holds"] = graded.Verdict switch { VerdictKind.Holds => true, VerdictKind.Violated => false, _ => null },
             ["sentence"] = graded.Sentence,
             ["story"] = graded.Story.ToJson(),
         };

@@ -8,10 +8,8 @@ namespace ActorLab.Playground;
 /// Rewrites a reader's actors so that they call the cluster's <c>CodeGuard</c> when they enter a method, repeat a loop, may block, start
 /// a thread, or read a clock or a fact of the machine. The compiler's worker does not have that class, so it is referred to by name.
 /// </summary>
-internal static class GuardCalls
+public static class GuardCalls
 {
-    public static byte[] Add(byte[] assembly, Func<string, byte[]> read) => Rewriting.Apply(assembly, read, AddTo);
-
     /// <summary>For the lab's own actors, which need no guard: they only say which handler runs.</summary>
     public static byte[] AddLines(byte[] assembly, Func<string, byte[]> read) =>
         Rewriting.Apply(assembly, read, module => AddCalls(module, isGuarded: false));

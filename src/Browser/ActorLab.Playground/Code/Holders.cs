@@ -3,7 +3,7 @@ using System.Reflection;
 namespace ActorLab.Playground;
 
 /// <summary>What a reader's files are.</summary>
-internal enum CodeKind
+public enum CodeKind
 {
     /// <summary>The folder of an algorithm that ships with the lab.</summary>
     Classic,
@@ -14,15 +14,12 @@ internal enum CodeKind
     /// <summary>The solution of an exercise.</summary>
     Exercise,
 
-    /// <summary>Akka.NET actors in the form of earlier releases: they have no <c>Main</c>, and a class opens each node.</summary>
-    Actors,
-
     /// <summary>An ordinary Akka.NET program, with its projects, its settings and perhaps a description.</summary>
     Program,
 }
 
 /// <summary>Finds algorithms in assemblies.</summary>
-internal static class Holders
+public static class Holders
 {
     private const BindingFlags Static = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic;
 
@@ -31,7 +28,6 @@ internal static class Holders
         "classic" => CodeKind.Classic,
         "own" => CodeKind.Own,
         "exercise" => CodeKind.Exercise,
-        "actors" => CodeKind.Actors,
         "program" => CodeKind.Program,
         _ => throw new FormatException("The code must be that of a classic, your own, or an exercise."),
     };

@@ -4,7 +4,7 @@ using Mono.Cecil.Rocks;
 namespace ActorLab.Playground;
 
 /// <summary>Rewrites an assembly so that its handlers tell <see cref="RanLines"/> each line that they run.</summary>
-internal static class LineMarks
+public static class LineMarks
 {
     /// <param name="assembly">With its symbols embedded.</param>
     /// <param name="read">Gives the bytes of an assembly that it refers to, by name.</param>

@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis;
 namespace ActorLab.Playground;
 
 /// <summary>An error or a warning of the compiler. Lines and columns count from 1.</summary>
-internal sealed record Mistake(string File, int Line, int Column, int EndLine, int EndColumn, string Text)
+public sealed record Mistake(string File, int Line, int Column, int EndLine, int EndColumn, string Text)
 {
     public bool IsWarning { get; init; }
 

@@ -4,7 +4,7 @@ using Mono.Cecil;
 namespace ActorLab.Playground;
 
 /// <summary>Prepares a compiled assembly of a reader's program, so that several nodes can run it on the tab's one thread.</summary>
-internal static class ProgramAssembly
+public static class ProgramAssembly
 {
     /// <summary>Begins the name of a resource that is a file beside the program. The engine writes it to each node's folder.</summary>
     public const string FilePrefix = "ActorLab.Files/";

@@ -11,7 +11,7 @@ namespace ActorLab.Playground;
 /// </summary>
 /// <param name="inputs">Shared with the compiler of roles.</param>
 /// <param name="read">Gives the bytes of a library, by name.</param>
-internal sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> read)
+public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> read)
 {
     private const string NoMain = "CS5001";
 

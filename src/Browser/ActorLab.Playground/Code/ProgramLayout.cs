@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>Divides a reader's files into projects, as <c>dotnet build</c> and <c>lab simulate --app</c> would.</summary>
-internal static class ProgramLayout
+public static class ProgramLayout
 {
     private const int MaxProjects = 12;
 

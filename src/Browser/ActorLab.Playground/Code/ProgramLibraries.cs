@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>The libraries that an Akka.NET program can use in the tab.</summary>
-internal static class ProgramLibraries
+public static class ProgramLibraries
 {
     private const string Extensions = "Microsoft.Extensions.";
 

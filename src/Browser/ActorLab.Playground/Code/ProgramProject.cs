@@ -1,12 +1,12 @@
 namespace ActorLab.Playground;
 
 /// <summary>A package that a project asks for, and where it does.</summary>
-internal sealed record PackageUse(string Name, string File, int Line);
+public sealed record PackageUse(string Name, string File, int Line);
 
 /// <summary>What becomes one assembly of a reader's program: a project file with its folder, or files that have none.</summary>
 /// <param name="Name">Of the assembly that <c>dotnet build</c> would make.</param>
 /// <param name="Path">Of its project file; without one, of its first source file.</param>
-internal sealed record ProgramProject(string Name, string Path)
+public sealed record ProgramProject(string Name, string Path)
 {
     /// <summary>The name of the assembly in the tab. The engine numbers it, so that it can load one version after another.</summary>
     public string AssemblyName => $"{Name}-{Compiler.Actors}";

@@ -8,7 +8,7 @@ namespace ActorLab.Playground;
 /// Reads the little of a <c>.csproj</c> and the files that it imports that decides what is compiled. A tab has no MSBuild, so
 /// conditions and targets are ignored.
 /// </summary>
-internal sealed class ProjectFile
+public sealed class ProjectFile
 {
     private const int MaxImportDepth = 3;
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>What does not change during a run: the settings that the page offers, and the console's commands.</summary>
-internal static class Descriptions
+public static class Descriptions
 {
     public static AboutFrame Of(AlgorithmSet algorithms, Run run)
     {

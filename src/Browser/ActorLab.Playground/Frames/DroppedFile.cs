@@ -26,7 +26,7 @@ internal static class DroppedFile
         var (run, trouble) = saved.Open(algorithms);
         return trouble is null && ((WatchedRun)run).TraceHash == file.TraceHash ? saved
             : throw new BadInput(trouble is null
-                ? "This run takes other steps in this version of the lab: lab replay still tells its story."
+                ? "This run takes other steps in this version of the lab: lab replay still shows its trace."
                 : $"This run has more than {Run.MaxMoments:N0} steps, which is too long for the page.");
     }
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>What a command has printed, as the page gets it.</summary>
-internal static class Replies
+public static class Replies
 {
     public static ReplyFrame At(Moment now, string id)
     {

@@ -7,7 +7,7 @@ namespace ActorLab.Playground;
 /// <param name="Branches">The moves of each branch.</param>
 /// <param name="Branch">Which one is shown.</param>
 /// <param name="At">The number of the moment that is shown; null for the last of that branch.</param>
-internal sealed record SavedRun(Setup Setup, IReadOnlyList<List<string>> Branches, int Branch, int? At)
+public sealed record SavedRun(Setup Setup, IReadOnlyList<List<string>> Branches, int Branch, int? At)
 {
     public static SavedRun Of(Run run) => new(
         run.Setup, [.. run.Tips.Select(tip => run.Stored(tip).ToList())], run.BranchNumber,

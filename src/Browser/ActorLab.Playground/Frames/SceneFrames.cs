@@ -4,7 +4,7 @@ using ActorLab.Core.Figures;
 namespace ActorLab.Playground;
 
 /// <summary>The scenario at the moment that is shown. A step changes little, so what the last frame had is used again.</summary>
-internal sealed class SceneFrames(Run run)
+public sealed class SceneFrames(Run run)
 {
     private const int MaxSteps = 30;
     private const int MaxMomentsTold = 200;
@@ -73,9 +73,7 @@ internal sealed class SceneFrames(Run run)
     }
 
     private static VerdictFrame VerdictOf(Standing standing, long time) => new(
-        standing.Name, standing.Claim,
-        standing switch { { Holds: true } => "holds", { Holds: false } => "broken", { IsInDoubt: true } => "notJudged", _ => "idle" },
-        SafeText.Shorten(standing.Sentence, 2 * MaxText), time)
+        standing.Name, standing.Claim, standing.Verdict.ToStyle(), SafeText.Shorten(standing.Sentence, 2 * MaxText), time)
     {
         Headline = standing.Headline is { } headline ? SafeText.Shorten(headline, MaxText) : null,
     };

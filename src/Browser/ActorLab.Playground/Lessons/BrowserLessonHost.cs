@@ -2,7 +2,7 @@ namespace ActorLab.Playground;
 
 /// <summary>Runs the commands of one lesson without any process or thread. Its tasks have ended when they are returned.</summary>
 /// <param name="report">Tells the page how far a step is.</param>
-internal abstract class BrowserLessonHost(Action<string> report) : ILessonHost, ILessonSetUp, ILessonStage
+public abstract class BrowserLessonHost(Action<string> report) : ILessonHost, ILessonSetUp, ILessonStage
 {
     public abstract PaletteSet Palettes { get; }
 
@@ -26,7 +26,7 @@ internal abstract class BrowserLessonHost(Action<string> report) : ILessonHost, 
 
     public Task<IReadOnlyList<Output>> Run(string line, CancellationToken stopped)
     {
-        report(line);
+        report(""); // A sign of life.
         var outputs = new List<Output>();
         try
         {

@@ -11,7 +11,7 @@ namespace ActorLab.Playground;
 /// </summary>
 /// <param name="Operations">One for each person.</param>
 /// <param name="Placed">The first ones of the order.</param>
-internal sealed partial record HistoryOrder(Seq<HistoryOrder.Operation> Operations, Seq<HistoryOrder.Operation> Placed)
+public sealed partial record HistoryOrder(Seq<HistoryOrder.Operation> Operations, Seq<HistoryOrder.Operation> Placed)
 {
     private const int MaxOperations = 8;
 
@@ -58,7 +58,7 @@ internal sealed partial record HistoryOrder(Seq<HistoryOrder.Operation> Operatio
             return new HistoryOperation(client, 1, command, from, to, Outcome.Ok, operation.IsWrite ? null : new ObjectReply.Value(value));
         });
         var result = LinearizabilityChecker.Check(new History([.. history.OrderBy(one => one.InvokedAt)]), RegisterModel);
-        return result.Verdict == LinearizabilityVerdict.Linearizable;
+        return result.Verdict == VerdictKind.Holds;
     }
 
     /// <summary>An attempt that is meant to fail goes on for as long as anything can be placed.</summary>
@@ -133,7 +133,7 @@ internal sealed partial record HistoryOrder(Seq<HistoryOrder.Operation> Operatio
         return instants;
     }
 
-    internal sealed record Operation(string Who, bool IsWrite, int Value, int From, int To)
+    public sealed record Operation(string Who, bool IsWrite, int Value, int From, int To)
     {
         public string Deed => $"{(IsWrite ? "writes" : "reads")} {Value}";
     }

@@ -1,3 +1,5 @@
+using ActorLab.Exhibits;
+
 namespace ActorLab.Playground;
 
 /// <summary>Runs a lesson's <c>lab</c> commands, and films the violation that each has found, or else one sample run.</summary>

@@ -4,7 +4,7 @@ namespace ActorLab.Playground;
 
 /// <summary>Answers the page's requests about its one lesson, with the session that a lab has for the same purpose.</summary>
 /// <param name="hostOf">Makes the host of a lesson, given also its file on the site.</param>
-internal sealed class LessonDesk(Func<LessonPlan, JsonNode, BrowserLessonHost> hostOf)
+public sealed class LessonDesk(Func<LessonPlan, JsonNode, BrowserLessonHost> hostOf)
 {
     private LessonSession? _session;
     private BrowserLessonHost? _host;

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Playground;
 
 /// <summary>Makes what the page needs to run a lesson: for the site from the course, and in the page from a reader's own file.</summary>
-internal static class LessonSource
+public static class LessonSource
 {
     public static JsonArray RolePacks() => new("whole", "exhibits", "commands");
 

@@ -4,7 +4,7 @@ namespace ActorLab.Playground;
 
 /// <summary>The palette <c>model</c>, in a lab and in the playground. It holds one run, whose steps it films for a lesson.</summary>
 /// <param name="find">The algorithm that has a scenario or model of some name.</param>
-internal sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonStage
+public sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonStage
 {
     private readonly Lock _gate = new();
     private ModelWalk? _walk;

@@ -4,7 +4,7 @@ using ActorLab.Checking.Kernel;
 namespace ActorLab.Playground;
 
 /// <summary>A steered run that takes the commands of the palette <c>model</c>.</summary>
-internal sealed class ModelWalk
+public sealed class ModelWalk
 {
     private const int MaxMessagesAtOnce = 300;
     private const int MaxListed = 60;

@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>A steered run as the text that the palette <c>model</c> prints, and that its patterns match.</summary>
-internal static class ModelWords
+public static class ModelWords
 {
     public static string Of(ToldTurn turn) =>
         turn.What + (turn.Why == "" ? "" : $" → {turn.Why}") + (turn.Sends == "" ? "" : $"; sends {turn.Sends}");

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Playground;
 
 /// <summary>Poses a mutant as a lesson of one level, whose solution is the checker's shortest counterexample.</summary>
-internal static class PuzzleLevel
+public static class PuzzleLevel
 {
     /// <summary>A longer solution has stretches in which messages only have to arrive.</summary>
     private const int MaxMovesWithoutButton = 15;

@@ -5,7 +5,7 @@ namespace ActorLab.Playground;
 /// <param name="run">What is filmed.</param>
 /// <param name="source">Tells the reader what kind of run it is.</param>
 /// <param name="gate">Held by all that uses the run, if several threads do.</param>
-internal sealed class RunCamera(Reel reel, Run run, string source, Lock? gate = null)
+public sealed class RunCamera(Reel reel, Run run, string source, Lock? gate = null)
 {
     private readonly RunFrames _frames = new(run);
     private readonly Lock _gate = gate ?? new();

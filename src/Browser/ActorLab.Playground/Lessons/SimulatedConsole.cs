@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>Gives a lesson's commands to a watched run, and films it. Time passes only while a command waits.</summary>
-internal sealed class SimulatedConsole
+public sealed class SimulatedConsole
 {
     private static readonly TimeSpan StartTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan BetweenCommands = TimeSpan.FromMilliseconds(50);

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Playground;
 
 /// <summary>Runs a lesson on an algorithm: in the checker, and on simulated nodes in place of real ones.</summary>
-internal sealed class SimulatedLessonHost : BrowserLessonHost
+public sealed class SimulatedLessonHost : BrowserLessonHost
 {
     private readonly ModelPalette _model;
     private readonly LabCommandRuns _lab;

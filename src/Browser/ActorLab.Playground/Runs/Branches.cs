@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>The tree of a run's moments, and the one that is shown. A branch is a list of moves, and so is a link to it.</summary>
-internal abstract class Branches<TMoment>
+public abstract class Branches<TMoment>
     where TMoment : Moment<TMoment>
 {
     public const int MaxMoments = 20_000;

@@ -7,7 +7,7 @@ namespace ActorLab.Playground;
 /// <param name="Nodes">How many.</param>
 /// <param name="IsJudged">A violation ends a run, so a lesson has its properties checked only if it asks for the verdict.</param>
 /// <param name="Settings">Those that the form reads, all as numbers. Times are in microseconds.</param>
-internal sealed record ClusterLayout(string Form, int Nodes, bool IsJudged, JsonObject Settings) : ISettings
+public sealed record ClusterLayout(string Form, int Nodes, bool IsJudged, JsonObject Settings) : ISettings
 {
     private const int MaxNodes = 9;
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>The console's commands that a run in the page understands. They are typed as in <c>pbm</c>.</summary>
-internal static class Commands
+public static class Commands
 {
     public static Command[] OnMessages() => [TimeSyntax.Deliver, TimeSyntax.Drop, TimeSyntax.Duplicate];
 

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Playground;
 
 /// <summary>Reads and builds JSON without the serializer, whose reflection would delay the first frame in a browser.</summary>
-internal static class Json
+public static class Json
 {
     public static JsonArray ToJson<T>(this IEnumerable<T> items, Func<T, JsonNode?> convert) => new([.. items.Select(convert)]);
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>A point in the tree of a run's branches.</summary>
-internal abstract class Moment<TSelf>
+public abstract class Moment<TSelf>
     where TSelf : Moment<TSelf>
 {
     /// <param name="before">Null for the first.</param>
@@ -41,7 +41,7 @@ internal abstract class Moment<TSelf>
 }
 
 /// <summary>A moment of an algorithm or a model.</summary>
-internal sealed class Moment : Moment<Moment>
+public sealed class Moment : Moment<Moment>
 {
     public Moment(Moment? before, string move, Scene scene)
         : base(before, move)

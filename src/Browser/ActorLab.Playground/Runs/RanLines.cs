@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>Collects the lines of handlers as they run. Only assemblies that <c>LineMarks</c> has rewritten report them.</summary>
-internal static class RanLines
+public static class RanLines
 {
     /// <summary>A handler that loops for ever must not fill the memory through us.</summary>
     private const int MaxLines = 400;

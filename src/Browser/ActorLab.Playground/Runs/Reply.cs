@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>The output of one command. A command that needs simulated time to pass leaves a condition here, and goes on later.</summary>
-internal sealed class Reply(string id)
+public sealed class Reply(string id)
 {
     private Func<bool>? _isReady;
     private Action? _resume;

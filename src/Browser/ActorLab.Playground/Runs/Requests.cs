@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Playground;
 
 /// <summary>The protocol between the page and an engine.</summary>
-internal static class Requests
+public static class Requests
 {
     private const int MaxSentence = 600;
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>A run of an algorithm or a model.</summary>
-internal abstract class Run(Setup setup, Subject subject) : Branches<Moment>
+public abstract class Run(Setup setup, Subject subject) : Branches<Moment>
 {
     public Setup Setup => setup;
 

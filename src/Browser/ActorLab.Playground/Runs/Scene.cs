@@ -1,9 +1,10 @@
+using ActorLab.Checking;
 using ActorLab.Core.Figures;
 
 namespace ActorLab.Playground;
 
 /// <summary>All that the page shows of one moment of a run. It never changes, so going back costs nothing.</summary>
-internal sealed record Scene
+public sealed record Scene
 {
     /// <summary>Microseconds of a watched run; 0 in a steered one.</summary>
     public long Time { get; init; }
@@ -73,7 +74,7 @@ internal sealed record Scene
     public bool Keeps(Happening turn) => Undone.IsEmpty || !Undone.Any(undone => undone.Include(turn));
 }
 
-internal sealed record RoleState(Address Address, object State);
+public sealed record RoleState(Address Address, object State);
 
 /// <summary>A message under way.</summary>
 /// <param name="Id">As the commands of <c>time</c> take it.</param>
@@ -81,7 +82,7 @@ internal sealed record RoleState(Address Address, object State);
 /// <param name="To">Its receiver.</param>
 /// <param name="Message">Its contents.</param>
 /// <param name="Commands">Those of <c>time</c> that apply to it.</param>
-internal sealed record Flight(long Id, Address From, Address To, object Message, IReadOnlyList<string> Commands)
+public sealed record Flight(long Id, Address From, Address To, object Message, IReadOnlyList<string> Commands)
 {
     /// <summary>When it was sent.</summary>
     public long Left { get; init; }
@@ -99,20 +100,20 @@ internal sealed record Flight(long Id, Address From, Address To, object Message,
 }
 
 /// <summary>An armed timer, which expires at <paramref name="Due"/> after <paramref name="Length"/> microseconds in all.</summary>
-internal sealed record RunningTimer(Address Role, string Name, long Due, long Length);
+public sealed record RunningTimer(Address Role, string Name, long Due, long Length);
 
 /// <summary>The verdict on a property so far.</summary>
 /// <param name="Name">Of the property.</param>
 /// <param name="Claim">What it claims.</param>
 /// <param name="Holds">Null where nothing has been judged.</param>
 /// <param name="Sentence">What was judged, what is wrong, or why nothing was judged.</param>
-internal sealed record Standing(string Name, string Claim, bool? Holds, string Sentence)
+public sealed record Standing(string Name, string Claim, bool? Holds, string Sentence)
 {
-    public RunVerdict Verdict => Holds switch
+    public VerdictKind Verdict => Holds switch
     {
-        true => RunVerdict.Holds,
-        false => RunVerdict.Broken,
-        null => IsInDoubt ? RunVerdict.Undecided : RunVerdict.NotReached,
+        true => VerdictKind.Holds,
+        false => VerdictKind.Violated,
+        null => IsInDoubt ? VerdictKind.Undecided : VerdictKind.NotJudged,
     };
 
     /// <summary>Whether there was something to judge, and it could not be judged.</summary>
@@ -141,7 +142,7 @@ internal sealed record Standing(string Name, string Claim, bool? Holds, string S
             : Failure(sentence);
 
     public static Standing WithoutEvidence(Property property) => NotJudged(
-        property, $"It has nothing to judge yet: there has been no {property.TestedBy?.Noun ?? "step"}.");
+        property, $"It has nothing to check yet: there has been no {property.TestedBy?.Noun ?? "step"}.");
 
     public static Standing Outside(Property property, Assumption assumption) =>
         InDoubt(property, $"The algorithm assumes what is no longer true: {assumption.Claim}");

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Playground;
 
 /// <summary>Who submits operations in a watched run.</summary>
-internal enum Users
+public enum Users
 {
     /// <summary>The algorithm's load, with long pauses so that one operation can be followed. The run has no end.</summary>
     Calm,
@@ -19,7 +19,7 @@ internal enum Users
 /// <param name="Name">Of a scenario, a mutant or a model.</param>
 /// <param name="IsSteered">Whether a person chooses each step among the checker's. Otherwise the simulator runs it.</param>
 /// <param name="Values">The parameters that were set.</param>
-internal sealed record Setup(string Name, bool IsSteered, Dictionary<string, int> Values)
+public sealed record Setup(string Name, bool IsSteered, Dictionary<string, int> Values)
 {
     public const int MaxFaults = 9;
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Playground;
 
 /// <summary>A scenario with the words and pictures that its algorithm has for it.</summary>
-internal sealed class Subject
+public sealed class Subject
 {
     private readonly TurnWords? _words;
 

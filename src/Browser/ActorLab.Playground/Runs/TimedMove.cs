@@ -3,7 +3,7 @@ using System.Globalization;
 namespace ActorLab.Playground;
 
 /// <summary>A command as links store it: its time in microseconds and its line, such as <c>@1500 node kill n1</c>.</summary>
-internal static class TimedMove
+public static class TimedMove
 {
     public static string Of(long time, string line) => string.Create(CultureInfo.InvariantCulture, $"@{time} {line}").TrimEnd();
 

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace ActorLab.Playground;
 
 /// <summary>Collects all that a reader has given to a run, for the masker: files, settings, commands and typed lines.</summary>
-internal sealed partial class RunSources
+public sealed partial class RunSources
 {
     private readonly IReadOnlyDictionary<string, bool> _typed;
     private readonly Dictionary<string, SecretSource> _lines = [];

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Playground;
 
 /// <summary>Saves the way to the moment that is shown as a spec.</summary>
-internal static class RunSpec
+public static class RunSpec
 {
     /// <param name="run">A watched or a steered run.</param>
     /// <param name="algorithms">Its algorithm.</param>

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace ActorLab.Playground;
 
 /// <summary>Masks a run for a link, and so for an issue and an embed.</summary>
-internal static class SharedRun
+public static class SharedRun
 {
     private const int MaxPlaces = 5;
 

@@ -30,8 +30,6 @@ internal static class SpecSources
         }));
         sources["GlobalUsings.cs"] = """
             global using ActorLab.Algorithms.Signatures;
-            global using EditorBrowsableAttribute = System.ComponentModel.EditorBrowsableAttribute;
-            global using EditorBrowsableState = System.ComponentModel.EditorBrowsableState;
             global using Timer = ActorLab.Core.Timer;
 
             """;

@@ -6,7 +6,7 @@ namespace ActorLab.Playground;
 /// <summary>What the checker is given for a steered run.</summary>
 /// <param name="Target">The scenario or model, with its parameters and faults.</param>
 /// <param name="Model">Null for a scenario of roles.</param>
-internal sealed record CheckerSetup(CheckTarget Target, Model? Model)
+public sealed record CheckerSetup(CheckTarget Target, Model? Model)
 {
     /// <exception cref="BadInput">The setup makes no sense.</exception>
     public static CheckerSetup Of(AlgorithmSet algorithms, Setup setup)

@@ -25,7 +25,7 @@ internal static class EndlessRuns
         var first = worlds.FindIndex(world => world.AsSpan().SequenceEqual(worlds[^1]));
         var when = first == 0 ? "at the start" : $"after step {first}";
         return first < steps.Count && Violates(steps, worlds, first)
-            ? $"The world is as it was {when}, and the steps since then may repeat for ever."
+            ? $"The state is as it was {when}, and the steps since then may repeat for ever."
             : null;
 
         bool Violates(Seq<StoryStep> taken, List<int[]> seen, int loopsTo) =>

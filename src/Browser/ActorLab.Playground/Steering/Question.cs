@@ -96,14 +96,14 @@ internal sealed class Question(CheckerSetup checker, IReadOnlyList<string> moves
     }
 
     private static string Explored(CheckResult result) =>
-        $"the checker has seen all {Counted.Of(result.Distinct, "world")} that can follow within the scenario's bounds";
+        $"the checker has seen all {Counted.Of(result.Distinct, "state")} that can follow within the scenario's bounds";
 
     private static Answer? Unfinished(CheckResult result, string soFar) => result switch
     {
         { Failure: { } failure } => new Answer(null, $"The checker could not finish: {failure.Message}"),
-        { Distinct: 0 } => new Answer(null, "This world is beyond the bounds within which the checker explores: go back, or raise them."),
+        { Distinct: 0 } => new Answer(null, "This state is beyond the bounds within which the checker explores: go back, or raise them."),
         { Complete: false } => new Answer(
-            null, $"The checker did not finish. In the nearest {Counted.Of(result.Distinct, "world")}, {soFar}; there are more."),
+            null, $"The checker did not finish. In the nearest {Counted.Of(result.Distinct, "state")}, {soFar}; there are more."),
         _ => null,
     };
 
@@ -117,7 +117,7 @@ internal sealed class Question(CheckerSetup checker, IReadOnlyList<string> moves
         }
 
         var gaps = string.Join(" ", unjudged.Select(verdict => $"{verdict.Property.Name} was not judged: " + (verdict.IsUntested
-            ? $"no world has any {verdict.Property.TestedBy!.Noun}."
+            ? $"no state has any {verdict.Property.TestedBy!.Noun}."
             : "no fair run within the bounds gets anything done.")));
         return result.Passed
             ? new Answer(true, $"No property can break: {Explored(result)}. {gaps}")

@@ -1,11 +1,10 @@
 using ActorLab.Checking;
 using ActorLab.Checking.Kernel;
-using ActorLab.Workbench;
 
 namespace ActorLab.Playground;
 
 /// <summary>A run in which a person chooses each step among those that the checker would explore. Its first move chooses a start.</summary>
-internal sealed class SteeredRun : Run, IFaultHost
+public sealed class SteeredRun : Run, IFaultHost
 {
     private readonly Walker _walker;
     private readonly WorldScenes _scenes;
@@ -148,7 +147,7 @@ internal sealed class SteeredRun : Run, IFaultHost
         }
         catch (StagingFailed failed)
         {
-            throw new BadInput(failed.Message.Replace("the counterexample", "this run", StringComparison.Ordinal));
+            throw new BadInput(failed.Message);
         }
     }
 

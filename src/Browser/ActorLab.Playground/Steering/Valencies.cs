@@ -21,7 +21,7 @@ internal sealed class Valencies
                 ? deciding
                 : throw new BadInput(Question.NoDecision);
             _known = (key, ValencyMap.Of(scenario, progress) ?? throw new BadInput(
-                $"Valencies are not known: there are more than {ValencyMap.MaxWorlds:N0} worlds, or a step fails. Try smaller settings."));
+                $"Valencies are not known: there are more than {ValencyMap.MaxWorlds:N0} states, or a step fails. Try smaller settings."));
         }
 
         var map = _known.Value.Map;

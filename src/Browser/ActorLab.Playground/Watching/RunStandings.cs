@@ -1,3 +1,4 @@
+using ActorLab.Checking;
 using ActorLab.Simulation;
 
 namespace ActorLab.Playground;
@@ -24,7 +25,7 @@ internal sealed class RunStandings(Subject subject, Seq<Property> properties, Si
             {
                 var standing = verdict.IsVacuous && !run.IsOutsideAssumption
                     ? Standing.WithoutEvidence(property)
-                    : Of(property, verdict.Finding, hasSteps, isDisturbed);
+                    : Of(property, verdict.Kind, hasSteps, isDisturbed);
                 standings.Add(new(standing.Holds == false ? standing.Under(property.HeadlineOfFailure(run.World, run.Faults)) : standing));
             }
         }
@@ -52,7 +53,7 @@ internal sealed class RunStandings(Subject subject, Seq<Property> properties, Si
         {
             { Fault: { } fault } => Standing.Broken(claim, fault.Reason),
             { Doubt: { } doubt } => Standing.InDoubt(claim, doubt),
-            _ when count == 0 => Standing.NotJudged(claim, "It has nothing to judge yet: no operation has succeeded."),
+            _ when count == 0 => Standing.NotJudged(claim, "It has nothing to check yet: no operation has succeeded."),
             _ => Standing.Held(claim) with { Sentence = $"It holds of {Counted.Of(count, "answered operation")}." },
         };
     }
@@ -67,20 +68,21 @@ internal sealed class RunStandings(Subject subject, Seq<Property> properties, Si
         return last.Standing;
     }
 
-    private Standing Of(Property property, Finding finding, bool hasSteps, bool isDisturbed) => (property, finding) switch
+    private Standing Of(Property property, VerdictKind finding, bool hasSteps, bool isDisturbed) => (property, finding) switch
     {
-        (Property.Temporal, Finding.Violated) when isDisturbed =>
+        (Property.Temporal, VerdictKind.Violated) when isDisturbed =>
             Standing.NotJudged(property, "It has not come true, but it is promised only to a run that is left in peace at its end."),
-        (Property.Always always, Finding.Violated) => Standing.Broken(property, subject.Explain(always, run.World) ?? ReasonFor(property)),
-        (_, Finding.Violated) => Standing.Broken(property, ReasonFor(property)),
+        (Property.Always always, VerdictKind.Violated) =>
+            Standing.Broken(property, subject.Explain(always, run.World) ?? ReasonFor(property)),
+        (_, VerdictKind.Violated) => Standing.Broken(property, ReasonFor(property)),
         _ when run.IsOutsideAssumption => Standing.Outside(property, subject.Scenario!.Assumption!),
-        (Property.Temporal, Finding.Held) => Standing.Held(property) with { Sentence = "It came true in the quiet end of the run." },
+        (Property.Temporal, VerdictKind.Holds) => Standing.Held(property) with { Sentence = "It came true in the quiet end of the run." },
         (Property.Temporal, _) => Standing.NotJudged(property, "It says what happens in the end. A run with busy users has an end."),
-        (_, Finding.Held) when hasSteps => Standing.Held(property),
+        (_, VerdictKind.Holds) when hasSteps => Standing.Held(property),
         _ => Standing.WithoutEvidence(property),
     };
 
     private string ReasonFor(Property property) => run.Violation?.Property == property.Name ? run.Violation.Reason : property.Claim;
 
-    private sealed record Row(string Name, RunVerdict Verdict, long At, string Sentence) : IVerdictRow;
+    private sealed record Row(string Name, VerdictKind Verdict, long At, string Sentence) : IVerdictRow;
 }

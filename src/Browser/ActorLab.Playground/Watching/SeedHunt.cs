@@ -15,7 +15,7 @@ internal static class SeedHunt
     {
         if (!setup.HasEnd)
         {
-            throw new BadInput("Only a run with an end can be tried with many seeds: choose busy users under Settings.");
+            throw new BadInput("Only a run with an end can be repeated with other seeds: choose busy users under Settings.");
         }
 
         var sinceReport = Stopwatch.StartNew();
@@ -30,11 +30,11 @@ internal static class SeedHunt
 
             if (sinceReport.Elapsed > ReportEvery)
             {
-                report($"{Counted.Of(tried, "seed")} so far");
+                report($"{Counted.Of(tried, "run")} so far");
                 sinceReport.Restart();
             }
         }
 
-        return (null, $"None of {MaxSeeds:N0} seeds breaks a property.");
+        return (null, $"None of {MaxSeeds:N0} runs breaks a property.");
     }
 }

@@ -1,5 +1,4 @@
 using ActorLab.Simulation;
-using ActorLab.Workbench;
 
 namespace ActorLab.Playground;
 

@@ -7,7 +7,7 @@ namespace ActorLab.Playground;
 /// <param name="Scenario">What runs.</param>
 /// <param name="Options">How.</param>
 /// <param name="Command">The command that makes the same run; null if there is none.</param>
-internal sealed record SimulatorSetup(Scenario Scenario, SimulationOptions Options, string? Command)
+public sealed record SimulatorSetup(Scenario Scenario, SimulationOptions Options, string? Command)
 {
     /// <summary>In place of a list of faults: the faults, the time and the users with which the simulator catches a mutant.</summary>
     public const string FaultsOfMutant = "mutant";

@@ -6,7 +6,7 @@ namespace ActorLab.Playground;
 /// A run of the simulator that a person watches and disturbs. Each instant at which something comes due is a moment, reached by the
 /// empty move. A command is a <see cref="TimedMove"/>.
 /// </summary>
-internal sealed class WatchedRun : Run
+public sealed class WatchedRun : Run
 {
     public const string TimePasses = "";
 

@@ -1,6 +1,7 @@
 // <lab-lesson> shows the lesson that the lab holds, and sends the commands of the palette "lesson", as the prompt does.
 import { offer, openSheet } from "../base/dialogs.js";
 import { button, make, put } from "../base/dom.js";
+import { readText } from "../base/text.js";
 import { messageOf } from "../base/words.js";
 import { LessonStage } from "../run/lesson-stage.js";
 import { spotlight } from "../run/spotlight.js";
@@ -113,7 +114,7 @@ export class LabLesson extends HTMLElement {
     picker.addEventListener("change", async () => {
       const file = picker.files?.[0];
       if (file && file.size > MAX_FILE_BYTES) put(refusal, `A lesson has at most ${MAX_FILE_BYTES / 1024} KiB.`);
-      else if (file) await start("load", { file: await file.text() });
+      else if (file) await readText(file).then(text => start("load", { file: text }), error => put(refusal, messageOf(error)));
       picker.value = "";
     });
     openSheet("Lessons", refusal, make("label", { class: "head" }, "A lesson of your own:", picker),

@@ -7,8 +7,8 @@ import { droppedNames, forgetDropped } from "./kept-code.js";
 import { readProgress } from "./progress.js";
 import { AKKA, loadJson } from "./site.js";
 
-/** @type {(kind?: string) => Promise<import("./types.js").Application[]>} Code of the kind "actors" has the faults of its release. */
-export const loadApplications = kind => loadJson(kind === "actors" ? "akka-applications.json" : "akka-programs.json");
+/** @type {() => Promise<import("./types.js").Application[]>} */
+export const loadApplications = () => loadJson("akka-programs.json");
 
 /** @param {string} name Gives its address, which is also its name among the solved puzzles. */
 export const pathOf = name => name === "new" ? name : `${AKKA}/${name}`;

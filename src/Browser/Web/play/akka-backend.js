@@ -1,7 +1,6 @@
 // The back end of Akka.Cluster in the browser. Its engine has a runtime of its own, and speaks the protocol of the algorithms' engine.
 import { seconds } from "../base/words.js";
 import { isStandalone } from "../run/akka-frames.js";
-import { requestsIn } from "./akka-released.js";
 import { Engine } from "./engine.js";
 import { EngineBackend } from "./engine-backend.js";
 import { loadJson } from "./site.js";
@@ -12,9 +11,6 @@ const SECONDS_OF_SILENCE = 60;
 const REHEARSAL_MICROS = 8e6;
 /** The pack "akka" is trimmed to what the bank uses. The last of these replaces files of the first. */
 const PACKS_FOR_OWN_CODE = ["whole", "signatures", "exhibits", "akka-modules", "akka-host"];
-
-/** @param {string} ending Why a run goes no further. */
-export const isNormalEnd = ending => ending.startsWith("The program has ended, with exit code 0.");
 
 export class AkkaBackend extends EngineBackend {
   /** @type {(text?: string) => void} Told how far a long request is, and without a text when it has ended. */
@@ -45,7 +41,7 @@ export class AkkaBackend extends EngineBackend {
   }
 
   get isProgram() {
-    return this.compiled?.kind === "program";
+    return Boolean(this.compiled);
   }
 
   /** @param {boolean} isOwnCode Only a change between the bank and a reader's code needs another worker. */
@@ -87,10 +83,9 @@ export class AkkaBackend extends EngineBackend {
     }
   }
 
-  /** The source that runs: all files of a program, or the actors and the requests of a Branch. */
+  /** The source that runs: all files of a program, or the bank's actors. */
   async application() {
-    const source = (this.compiled && this.source) ?? { name: "bank", files: await loadJson("akka-bank.json"), isEdited: false };
-    return this.isProgram ? source : { ...source, requests: requestsIn(source.files) };
+    return (this.compiled && this.source) ?? { name: "bank", files: await loadJson("akka-bank.json"), isEdited: false };
   }
 
   /** Its steps are dear, so it takes each one while the page shows the recorded frame, and not all at the first command. */

@@ -2,7 +2,6 @@
 import { button, make, put, say } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { openApplications, pathOf } from "./akka-applications.js";
-import { isNormalEnd } from "./akka-backend.js";
 import { downloadWork } from "./akka-download.js";
 import { AkkaWork, BANK } from "./akka-work.js";
 import { CodePanel } from "./code-panel.js";
@@ -13,7 +12,7 @@ import { Stopped } from "./engine.js";
  * @typedef {object} Player
  * @property {() => Promise<boolean>} replay Opens a run once the engine has the code.
  * @property {() => void} hideRun Called when the run has been closed, and no other has opened.
- * @property {() => {hocon?: string, values?: Record<string, number>}} settings As they are under Settings.
+ * @property {() => string | undefined} hocon The text under Settings, if it was edited.
  */
 
 export class AkkaCode extends CodePanel {
@@ -46,10 +45,11 @@ export class AkkaCode extends CodePanel {
   /** @type {(work: Work, name?: string) => void} The name is that of its download. */
   setWork(work, name = work.folder.name) {
     super.setWork(work);
-    this.#name = work.folder.kind === "actors" ? "Bank" : name;
-    this.#earlier.hidden = work.folder.kind !== "actors";
-    put(this.#earlier, "This code builds on an earlier version of the example, which starts at Branch.Open. It stays here. ",
-      make("a", { href: `#${pathOf(work.folder.name)}/program` }, "Go on to today's version"));
+    this.#name = name;
+    this.#earlier.hidden = !work.isOutdated;
+    put(this.#earlier, "These are changes to an earlier version of the example, which had no Main, so they do not run here. Copy them into ",
+      make("a", { href: `#${pathOf(work.folder.name)}/program` }, "today's version"), ". They stay here too.");
+    this.runButton.hidden = work.isOutdated;
   }
 
   warmUp() {
@@ -68,9 +68,16 @@ export class AkkaCode extends CodePanel {
     put(this.status, "Edit the code. Run repeats the same faults with your changes.");
   }
 
+  /** @param {boolean} isShown */
+  async show(isShown) {
+    await super.show(isShown);
+    if (this.work?.isOutdated) put(this.status);
+  }
+
   /** @param {Player["replay"]} [replay] */
   async run(replay = this.#player.replay) {
     const { work } = this;
+    if (work?.isOutdated) return false;
     const backend = this.#backend;
     const number = ++this.#runs;
     const isCurrent = () => work === this.work && number === this.#runs;
@@ -121,9 +128,9 @@ export class AkkaCode extends CodePanel {
   }
 
   #whatRuns() {
-    const ending = this.backend.frame?.play?.ending;
+    const { ending, exitCode } = this.backend.frame?.play ?? {};
     if (!this.runsWhatIsShown) return "It was changed while it compiled. Press Run again.";
-    if (ending) return isNormalEnd(ending) ? "The program has run to its end." : "The run has ended early. Your text is kept.";
+    if (ending) return exitCode === 0 ? "The program has run to its end." : "The run has ended early. Your text is kept.";
     return this.work?.isChanged ? "Your version runs." : "The lab's own version runs.";
   }
 
@@ -132,10 +139,10 @@ export class AkkaCode extends CodePanel {
     const { work } = this;
     if (!(work instanceof AkkaWork)) return;
     try {
-      const { hocon, values } = this.#player.settings();
+      const hocon = this.#player.hocon();
       const forLink = hocon === undefined ? undefined : (await this.#backend.examine(hocon)).forLink ?? "";
       await work.load();
-      await downloadWork(work, this.#name, { hocon: forLink, nodes: Math.trunc(Number(values?.nodes)) || 3 });
+      downloadWork(work, this.#name, forLink);
     } catch (error) {
       put(this.status, make("b", { class: "bad" }, `Nothing was downloaded. ${messageOf(error)}`));
     }

@@ -53,7 +53,7 @@ class Side {
     const { requests, events } = await this.backend.report();
     const { frame, scenario, saved } = this.backend;
     const decisions = events.filter(event => event.kind === "decision").map(({ at, label }) => `${this.backend.nameOf(at)}: ${label}`);
-    const broken = scenario?.verdicts?.filter(verdict => verdict.standing === "broken").map(verdict => verdict.name);
+    const broken = scenario?.verdicts?.filter(({ verdict }) => verdict === "broken").map(verdict => verdict.name);
     this.element.append(this.view);
     return {
       settings: new Map([...Object.entries(saved?.setup.values ?? {}).map(([key, value]) => ({ key, value: String(value) })), ...used]

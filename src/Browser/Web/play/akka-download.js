@@ -1,8 +1,6 @@
 // Downloads the files of the editor as a zip, and says how to run them.
 import { openSheet } from "../base/dialogs.js";
 import { download, make } from "../base/dom.js";
-import { projectAround } from "./akka-released.js";
-import { loadSettings } from "./site.js";
 import { isSource } from "./work.js";
 import { zipOf } from "./zip.js";
 
@@ -37,14 +35,13 @@ function commandsFor(files) {
 /**
  * @param {import("./akka-work.js").AkkaWork} work
  * @param {string} name Of the zip.
- * @param {{hocon?: string, nodes: number}} settings The HOCON is what a link would hold, and is missing if it was not edited.
+ * @param {string} [hocon] The settings as a link would hold them, if they were edited.
  */
-export async function downloadWork(work, name, { hocon, nodes }) {
-  const isReleased = work.folder.kind === "actors";
-  const files = isReleased ? await projectAround(work.files, hocon ?? await loadSettings(), nodes) : work.filesWith(hocon);
+export function downloadWork(work, name, hocon) {
+  const files = work.filesWith(hocon);
   const { commands, advice } = commandsFor(files);
   const width = Math.max(...commands.map(([command]) => command.length));
-  const ofSettings = isReleased || work.hasSettingsFile
+  const ofSettings = work.hasSettingsFile
     ? "Your Settings are in bank.hocon. As in a link, it has only these keys that take effect here, with secrets masked:"
     : "Your Settings are not in these files. To keep them, give them to the program with AddHocon, or in its own HOCON:";
   download(`${name}.zip`, zipOf(files));

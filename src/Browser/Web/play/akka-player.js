@@ -9,7 +9,7 @@ import { helpButton, PageNotice } from "../run/page.js";
 import { RunTransport } from "../run/transport.js";
 import { loadApplications } from "./akka-applications.js";
 import { attackOf } from "./akka-attack.js";
-import { AkkaBackend, isNormalEnd } from "./akka-backend.js";
+import { AkkaBackend } from "./akka-backend.js";
 import { AkkaCode } from "./akka-code.js";
 import { openAkkaComparison } from "./akka-comparison.js";
 import { HELP_WITH_CLUSTER, HELP_WITHOUT_CLUSTER, openDifferences } from "./akka-help.js";
@@ -80,7 +80,7 @@ export class AkkaPlayer extends HTMLElement {
     this.#code = new AkkaCode(backend, {
       replay: () => this.#replay(),
       hideRun: () => this.#setPhase("editing"),
-      settings: () => ({ ...this.#next?.setup, hocon: this.#settings.text }),
+      hocon: () => this.#settings.text,
     });
     this.codeOpener = this.#code.opener;
     // Each editor needs the whole height. Until a link has run, both stay to be read.
@@ -137,7 +137,8 @@ export class AkkaPlayer extends HTMLElement {
     const visit = this.#visits;
     const work = new AkkaWork(folder, drop ? `drop:${drop.name}` : codeKey, edits);
     if (drop?.files) work.begin(drop.files);
-    const application = folder.name === BANK ? undefined : (await loadApplications(folder.kind)).find(({ name }) => name === folder.name);
+    const isExample = folder.name !== BANK && !work.isOutdated;
+    const application = isExample ? (await loadApplications()).find(({ name }) => name === folder.name) : undefined;
     const run = application && !saved.branches ? await runOf({ script: application.opening, ...application }, "example") : saved;
     const isReadersOwn = application?.script !== undefined && stepCountOf(run) > stepCountOf(await runOf(application, "example"));
     if (visit !== this.#visits) return false;
@@ -159,6 +160,7 @@ export class AkkaPlayer extends HTMLElement {
     put(this.#question, question && make("details", { open: "" }, make("summary", {}, question.title), question.answer));
     this.#view.about.hidden = Boolean(question ?? this.#puzzle.posed);
     const codeShown = this.#code.show(needsCompiler || Boolean(showsCode));
+    if (work.isOutdated) return true;
     if (edits) {
       this.backend.notice.tell(noticeOfLink(work));
     } else if (hasForeignSettings) {
@@ -213,7 +215,7 @@ export class AkkaPlayer extends HTMLElement {
     const { compiled } = backend;
     const { trouble } = backend.frame ?? {};
     const isOpen = () => backend.frame?.akka?.program?.clients === "finishing" && !backend.frame.play?.ending
-      && !backend.scenario?.verdicts?.some(({ standing }) => standing === "broken");
+      && !backend.scenario?.verdicts?.some(({ verdict }) => verdict === "broken");
     for (let step = 0; step < MAX_FINISHING_STEPS && isOpen(); step++) {
       if (!await backend.tryTo({ do: "go", time: (backend.frame?.now ?? 0) + FINISHING_STEP_MICROS })) return;
     }
@@ -262,7 +264,7 @@ export class AkkaPlayer extends HTMLElement {
     this.#ofCluster.how.hidden = !hasCluster || Boolean(akka?.actors);
     this.#ofCluster.nextEvent.hidden = this.#ofCluster.how.hidden || !hasMove(play?.saved, / /); // Until a command, there is nothing to wait for.
     say(this.#ending, play?.ending);
-    this.#ending.classList.toggle("bad", !isNormalEnd(play?.ending ?? ""));
+    this.#ending.classList.toggle("bad", play?.exitCode !== 0);
     if (play?.saved.branches?.length !== this.#next?.branches?.length) this.#unfinished = undefined;
     this.#next = play?.saved;
     if (!about) return;

@@ -44,16 +44,16 @@ export class AkkaPuzzle extends HTMLElement {
   grade({ frame, scenario, isProgram }, changed, lacksSteps) {
     if (!this.posed || !frame || !scenario?.verdicts) return;
     const name = pathOf(this.posed.name);
-    const unmet = scenario.verdicts.find(({ standing }) => standing === "broken") ?? scenario.verdicts.find(({ standing }) => standing !== "holds");
+    const unmet = scenario.verdicts.find(({ verdict }) => verdict === "broken") ?? scenario.verdicts.find(({ verdict }) => verdict !== "holds");
     const clients = frame.akka?.program?.clients;
     if (isProgram && changed.some(path => !path.startsWith("App/"))) {
       put(this.#result, make("b", {}, "Not solved: "), `${DESCRIPTION} grades the puzzle, so change only the files in App.`);
     } else if (isProgram && clients === "none") {
       put(this.#result, make("b", {}, "Not solved: "), `${DESCRIPTION} did not compile with your code, so nothing was checked.`);
-    } else if (unmet?.standing !== "broken" && (frame.play?.ending || lacksSteps || (isProgram && clients !== "finished"))) {
+    } else if (unmet?.verdict !== "broken" && (frame.play?.ending || lacksSteps || (isProgram && clients !== "finished"))) {
       put(this.#result, make("b", {}, "Not solved: "), "the run did not get through all faults.");
     } else if (unmet) {
-      const standing = unmet.standing === "broken" ? "is broken" : "could not be checked";
+      const standing = unmet.verdict === "broken" ? "is broken" : "could not be checked";
       put(this.#result, make("b", {}, "Not solved: "), `${unmet.name} ${standing}. Fix the code, and press Run.`);
     } else {
       keepProgress(progress => { progress.puzzles = [...new Set([...progress.puzzles, name])]; });

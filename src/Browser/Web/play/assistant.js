@@ -174,7 +174,7 @@ export class Assistant {
     const { mistakes = [], mayLackLibrary } = await this.#sendWhenIdle({ ...text, do: "diagnose", file }, isCurrent) ?? {};
     if (!isCurrent()) return false;
     this.#replace(old => old.file === file && !isOfAnalyzers(old) && Boolean(old.id ?? isError(old)), mistakes);
-    if (text.kind === "program" || text.kind === "actors") {
+    if (text.kind === "program") {
       await pause(0);
       const analyzed = await this.#sendWhenIdle({ ...text, do: "analyze", file }, isCurrent);
       if (!isCurrent()) return false;

@@ -78,7 +78,7 @@ export class RunChecker extends HTMLElement {
   async #huntSeeds() {
     const setup = this.#backend.saved?.setup;
     /** @type {{seed?: number, sentence: string} | undefined} */
-    const found = await this.#search("The simulator tries seeds", { do: "hunt" });
+    const found = await this.#search("The simulator tries runs", { do: "hunt" });
     if (!found || !setup) return;
     const show = () => this.#backend.open({ setup: { ...setup, seed: found.seed }, branches: [[`@${Number.MAX_SAFE_INTEGER}`]] });
     put(this.answer, make("b", { class: found.seed === undefined ? "dim" : "bad" }, found.sentence), " ",
@@ -97,7 +97,7 @@ export class RunChecker extends HTMLElement {
     if (!steered) {
       return [
         button("Take over from here", () => raise("take-over"), { title: "Choose the next steps yourself, or ask the checker" }),
-        !file && (users === "busy" || faults === "mutant") && button("Try many seeds", () => this.#huntSeeds()),
+        !file && (users === "busy" || faults === "mutant") && button("Try many runs", () => this.#huntSeeds()),
       ];
     }
     return [

@@ -1,7 +1,7 @@
 // Opens a lesson or a puzzle. It stays open while the reader explores, until another one is opened.
 import { make } from "../base/dom.js";
+import { readText } from "../base/text.js";
 import { pointAt, spotlight } from "../run/spotlight.js";
-import { textOf } from "./drop.js";
 import { Engine } from "./engine.js";
 import { addVersion } from "./kept-work.js";
 import { Tour } from "./lesson.js";
@@ -71,10 +71,9 @@ export async function openPuzzle(room, puzzle, visit) {
 
 /** @param {File} file */
 export async function lessonIn(file) {
-  const isSmall = file.size <= 2 * MAX_KIBIBYTES << 10; // UTF-16 takes twice the room.
-  const text = isSmall ? textOf(new Uint8Array(await file.arrayBuffer())) : undefined;
-  if (text === undefined) throw new Error(`A lesson is a text file of at most ${MAX_KIBIBYTES} KiB.`);
-  return { name: file.name, text };
+  // UTF-16 takes twice the room.
+  if (file.size > 2 * MAX_KIBIBYTES << 10) throw new Error(`A lesson is a text file of at most ${MAX_KIBIBYTES} KiB.`);
+  return { name: file.name, text: (await readText(file)).replace(/\r+\n|\r/g, "\n") };
 }
 
 /** @type {(lesson: {name: string, text: string}) => Promise<LessonFile>} A mistake is thrown, as a sentence that names its line. */

@@ -18,7 +18,8 @@ export class CodePanel extends HTMLElement {
   /** @type {Sources} */
   sources = new Sources({ onChange: () => this.changed(), onRun: () => this.run(), ask: (...question) => this.#ask(...question) });
   #reset = button("Reset…", () => this.#confirmReset());
-  actions = make("div", { class: "buttons" }, button("Run", () => this.run(), { class: "primary", title: "Ctrl+Enter" }), this.#reset);
+  runButton = button("Run", () => this.run(), { class: "primary", title: "Ctrl+Enter" });
+  actions = make("div", { class: "buttons" }, this.runButton, this.#reset);
   status = make("p", { class: "hint", role: "status" });
   results = make("ol", { class: "results scroll" });
   /** @type {Work | undefined} */
@@ -92,6 +93,7 @@ export class CodePanel extends HTMLElement {
   warmUp() {}
 
   changed() {
+    if (this.work?.isOutdated) return;
     if (!this.#isEdited) this.warmUp();
     this.#isEdited = true;
     this.#changedElsewhere = undefined;
@@ -129,6 +131,7 @@ export class CodePanel extends HTMLElement {
 
   /** @type {import("./editor-help.js").Ask} A pointer that rests on the code does not download the compiler, unless the reader works there. */
   async #ask(question, isWanted) {
+    if (this.work?.isOutdated) return undefined;
     const mayStart = !this.work?.isFromLink && (question.do !== "hover" || this.sources.place.contains(document.activeElement));
     return this.#assistant.isStarted || mayStart ? await this.#assistant.ask(question, isWanted) : undefined;
   }

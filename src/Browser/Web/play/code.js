@@ -42,7 +42,7 @@ export class RunCode extends CodePanel {
   }
 
   introduce() {
-    if (!this.#grader.hidden) put(this.status, "The task is in the tab README.md. Grade judges your solution.");
+    if (!this.#grader.hidden) put(this.status, "The task is in the tab README.md. Grade checks your solution.");
     else this.#markLines();
   }
 

@@ -1,4 +1,5 @@
 // Reads a program from what a reader has dropped or chosen: a folder, some files, or a zip. None of it leaves the page.
+import { decodeText, notTextError } from "../base/text.js";
 import { shorten } from "../base/words.js";
 import { entriesOfZip } from "./unzip.js";
 import { arePaths, isSource, MAX_FILES, MAX_LETTERS, PATH_RULE } from "./work.js";
@@ -52,25 +53,8 @@ async function entriesOf(items) {
   return entries;
 }
 
-/** @param {Uint8Array} bytes Without a byte order mark, UTF-16 shows in the zeros of its ASCII letters. */
-function encodingOf([first, second, third, fourth]) {
-  if ((first === 0xff && second === 0xfe) || (first && second === 0 && third && fourth === 0)) return "utf-16le";
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second && third === 0 && fourth)) return "utf-16be";
-  return "utf-8";
-}
-
-/** @param {Uint8Array} bytes Gives undefined if they are not text. */
-export function textOf(bytes) {
-  let text;
-  try {
-    text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-  } catch {
-    text = new TextDecoder("windows-1252").decode(bytes).replace(/^ï»¿/, "");
-  }
-  if (text.includes("\0")) return undefined;
-  // A download is in UTF-8, whatever the file was in.
-  return text.replace(/\r+\n|\r/g, "\n").replace(/^(<\?xml[^>]*encoding=["'])(?!utf-8)[\w-]+/i, "$1utf-8");
-}
+/** @param {string} text Gives it as a download will have it: with LF line ends, and in UTF-8 whatever the file was in. */
+const normalized = text => text.replace(/\r+\n|\r/g, "\n").replace(/^(<\?xml[^>]*encoding=["'])(?!utf-8)[\w-]+/i, "$1utf-8");
 
 /** @param {[string, string][]} files */
 const fits = files => files.length <= MAX_FILES && files.reduce((sum, [, text]) => sum + text.length, 0) <= MAX_LETTERS;
@@ -92,8 +76,8 @@ function leftOut(paths, why) {
 async function readTexts(entries) {
   /** @type {[string, string][]} */
   const texts = [];
-  /** @type {Record<"secret" | "large" | "unusable", string[]>} */
-  const left = { secret: [], large: [], unusable: [] };
+  /** @type {Record<"secret" | "large" | "notText" | "unusable", string[]>} */
+  const left = { secret: [], large: [], notText: [], unusable: [] };
   for (const entry of entries) {
     const parts = entry.path.normalize().split("/").filter(part => part !== "" && part !== ".");
     const path = parts.join("/");
@@ -106,9 +90,10 @@ async function readTexts(entries) {
       left.large.push(path);
     } else {
       if (texts.length > MAX_ENTRIES) throw new Error(TOO_LARGE);
-      const text = textOf(await entry.read());
-      if (text !== undefined) texts.push([path, text]);
-      else if (ESSENTIAL.test(path)) left.unusable.push(path);
+      const text = decodeText(await entry.read());
+      if (text !== undefined) texts.push([path, normalized(text)]);
+      else if (ESSENTIAL.test(path)) throw notTextError(shorten(path, 200));
+      else left.notText.push(path);
     }
   }
   return { texts, left };
@@ -142,7 +127,8 @@ export async function readProgram(items) {
     files: Object.fromEntries(files),
     remarks: [
       ...leftOut(left.secret, "unread, because such files hold secrets"), ...leftOut(left.large, "to keep the program small enough"),
-      ...leftOut(left.unusable, "because the page cannot use their names or contents"),
+      ...leftOut(left.notText, "because they are not UTF-8 text"),
+      ...leftOut(left.unusable, "because the page cannot use their names"),
     ],
   };
 }

@@ -155,8 +155,8 @@ export class Engine {
         wait();
         port.onmessage = ({ data }) => {
           if (this.#frame !== frame) return;
-          if (data.progress && (hasActors || this.packs.has("akka"))) wait(); // A long run of Akka takes minutes to open.
-          if (data.progress) onProgress?.(data.progress);
+          if ("progress" in data && (hasActors || this.packs.has("akka"))) wait(); // A long run of Akka takes minutes to open.
+          if ("progress" in data) onProgress?.(data.progress);
           else if (data.misses) this.#addPackOf(data.misses);
           else if (data.crash) this.#end(crashed(data.crash, culprit));
           else resolve(parse(data.answer));

@@ -20,8 +20,8 @@ function fenced(text, language = "text") {
 function troublesOf({ frame, scenario }) {
   const verdicts = scenario?.verdicts ?? [];
   const found = [
-    ...verdicts.filter(({ standing }) => standing === "broken").map(({ name, sentence }) => `${name} is broken. ${sentence}`),
-    ...verdicts.filter(({ standing }) => standing === "notJudged").map(({ name, sentence }) => `${name} is undecided. ${sentence}`),
+    ...verdicts.filter(({ verdict }) => verdict === "broken").map(({ name, sentence }) => `${name} is broken. ${sentence}`),
+    ...verdicts.filter(({ verdict }) => verdict === "undecided").map(({ name, sentence }) => `${name} is undecided. ${sentence}`),
     ...scenario?.parts.flatMap(({ node, trouble }) => trouble ? [`${node}: ${trouble}`] : []) ?? [],
     ...frame?.akka?.actors?.troubles.map(({ at, text }) => `At ${seconds(at)}: ${text}`) ?? [],
     ...frame?.akka?.explanation.filter(({ topic }) => topic !== "calm").map(({ text }) => text) ?? [],

@@ -1,6 +1,6 @@
 // Which of a reader's Akka.NET code this browser keeps, and the links that lead to it.
 import { codeNamesUnder, codeOf, removeCode } from "./kept-work.js";
-import { AKKA, index } from "./site.js";
+import { AKKA } from "./site.js";
 
 /** @typedef {import("./types.js").Link} Link */
 
@@ -17,8 +17,7 @@ export const forgetDropped = name => removeCode(DROPPED + name, `#dropped/${name
  * @param {string} name
  * @returns {import("./types.js").Folder}
  */
-export const folderOfExample = name =>
-  ({ kind: index.actors.some(known => known.name === name) && (codeOf(`actors ${name}`) ?? "{}") !== "{}" ? "actors" : "program", name });
+export const folderOfExample = name => ({ kind: (codeOf(`actors ${name}`) ?? "{}") === "{}" ? "program" : "actors", name });
 
 /** @type {(work: string) => string | undefined} By the name of a Work. That of a link's code does not hold the link. */
 export function addressOfCode(work) {

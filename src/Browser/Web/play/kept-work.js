@@ -23,7 +23,7 @@ export const RUN = "actorlab.run.1 ";
 const SETTINGS = "actorlab.hocon.1 ";
 const LESSON = "actorlab.lesson.1 ";
 
-/** An edit that removes more letters than this at once, such as a paste over all, begins a new version. */
+/** An edit that removes a line or more letters than this at once, such as a paste over all, begins a new version. */
 const MAX_LETTERS_REMOVED = 80;
 
 /** @param {Pick<Subject, "kind" | "name">} subject A run and its Settings belong to one entry of the tab's history. */
@@ -130,16 +130,17 @@ export function bringBack(version) {
   store({ ...version, key: newKey(VERSIONS), time: Date.now(), continues: stampOf(version) });
 }
 
-/** @type {(before: string, after: string) => {removed: number, line: string}} How much an edit removes, and its first line that has words. */
+/** @type {(before: string, after: string) => {removed: string, line: string}} What an edit removes, and its first line that has words. */
 export function editBetween(before, after) {
   const shorter = Math.min(before.length, after.length);
   let start = 0;
   while (start < shorter && before[start] === after[start]) start++;
   let end = 0;
   while (end < shorter - start && before.at(-1 - end) === after.at(-1 - end)) end++;
-  const lastLetter = after.slice(0, start + 1).trimEnd().length - 1;
+  const blanks = Math.max(0, after.slice(start, after.length - end).search(/\S/));
+  const lastLetter = after.slice(0, start + blanks + 1).trimEnd().length - 1;
   const [line] = after.slice(after.lastIndexOf("\n", lastLetter) + 1).trimStart().split("\n", 1);
-  return { removed: before.length - start - end, line: line.slice(0, 100) };
+  return { removed: before.slice(start, before.length - end), line: line.slice(0, 100) };
 }
 
 /** The work on one subject that this page has open. Its changes go into one version, until it leaves that. */
@@ -165,10 +166,11 @@ export class Draft {
   /**
    * @param {string} content
    * @param {string} summary
-   * @param {number} [removed] How many letters the reader has removed to get there.
+   * @param {string} [removed] What the reader has removed to get there.
    */
-  keep(content, summary, removed = 0) {
-    if (removed > MAX_LETTERS_REMOVED) this.leave();
+  keep(content, summary, removed = "") {
+    if (removed.length > MAX_LETTERS_REMOVED) this.leave();
+    else if (removed.includes("\n") && /\w/.test(removed)) this.#version = undefined; // A full storage may drop the version before.
     if (!this.#version) {
       const base = versionsOf(this.subject).find(version => version.content === this.content);
       this.#version = { key: newKey(VERSIONS), continues: base && stampOf(base) };

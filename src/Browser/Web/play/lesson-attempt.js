@@ -71,7 +71,7 @@ export class KeptAttempt {
     if (this.now.typed !== undefined) this.begin({ ...this.now, typed: undefined });
   }
 
-  #keep(more = "", removed = 0) {
+  #keep(more = "", removed = "") {
     /** @param {string} wanted */
     const countOf = wanted => this.now.actions.filter(({ command }) => command === wanted).length;
     const moves = counted(countOf("move") - countOf("undo"), "move");

@@ -73,7 +73,7 @@ export class Tour {
     this.place = place;
     this.#attempt = new KeptAttempt(place.address, file.first.title);
     this.#run = new LessonRun(file);
-    this.#run.onProgress = text => this.#tell(this.#run.isStarting ? undefined : text.includes(" so far") && text);
+    this.#run.onProgress = text => this.#tell(this.#run.isStarting ? undefined : text);
     this.#stage = new LessonStage(number => this.#run.shotAt(number));
     this.#stage.backend.move = line => this.#move(line);
     const { view, again, source } = this.#stage;

@@ -36,6 +36,8 @@ async function unpack(letters) {
   if (typeof link?.lesson?.text === "string") return { lesson: { name: `${link.lesson.name}`, text: link.lesson.text } };
   if (!link || !isSound(link)) throw new Error(DAMAGED);
   if (!arePaths(Object.keys(withoutRemoved(link.edits ?? {})))) throw new Error(PATH_RULE);
+  // A link to an unchanged example of 0.5.0 means today's version.
+  if (link.folder?.kind === "actors" && Object.keys(link.edits ?? {}).length === 0) link.folder.kind = "program";
   return { ...link, lesson: undefined, drop: undefined }; // Only the reader can drop a program, which then runs at once.
 }
 

@@ -21,7 +21,7 @@
  * @typedef {{file: string, assemblies: string[]}} Pack
  * @typedef {{akkaVersion: string, holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
  *   chapters: {title: string, topics: Topic[]}[], paths: Path[], featured: Record<string, Record<string, string>>,
- *   course: {lesson: string, topic: string, chapter: string}[], readings: string[], actors: {name: string}[], programs: {name: string}[],
+ *   course: {lesson: string, topic: string, chapter: string}[], readings: string[], programs: {name: string}[],
  *   lessons: {name: string, title: string, steps: number, releasedSteps?: number, levels: number[], levelTitles: string[]}[],
  *   packs: Record<string, Pack>}} Index
  *   `featured` has the titles of puzzles, by topic and mutant. `readings` are the names that may follow #read/.

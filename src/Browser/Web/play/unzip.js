@@ -1,4 +1,5 @@
 // Reads a ZIP archive by its central directory, which has the true sizes even where an entry's own header lacks them.
+// The engine's ZipArchive is not in the first download, so a zip could not be listed or refused before 10 MB more had arrived.
 import { crc32 } from "./zip.js";
 
 /** @typedef {{path: string, size: number, read: () => Promise<Uint8Array>}} Entry A file that is not read until it is wanted. */

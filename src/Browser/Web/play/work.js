@@ -5,9 +5,7 @@ import { index, loadJson } from "./site.js";
 import { parseStored } from "./storage.js";
 
 /** @type {Record<string, string>} What the file of a folder's sources ends in. */
-const ENDINGS = {
-  classic: "json", own: "json", model: "model.json", exercise: "exercise.json", actors: "actors.json", program: "program.json",
-};
+const ENDINGS = { classic: "json", own: "json", model: "model.json", exercise: "exercise.json", program: "program.json" };
 
 /** The program that a reader has brought. It has no originals. */
 const DROPPED = "dropped";
@@ -57,9 +55,9 @@ export class Work {
    * @param {Edits} [linkEdits]
    */
   constructor(folder, ofLink = "", linkEdits = {}) {
-    const { algorithms, models, exercises, actors, programs = [] } = index;
+    const { algorithms, models, exercises, programs = [] } = index;
     const program = [...programs, { name: "new" }, { name: DROPPED }];
-    const known = { classic: algorithms, model: models, exercise: exercises, actors, program, own: [{ name: "own" }] }[folder.kind];
+    const known = { classic: algorithms, model: models, exercise: exercises, actors: programs, program, own: [{ name: "own" }] }[folder.kind];
     if (!known?.some(one => one.name === folder.name)) throw new Error(`The playground has nothing called “${folder.name.slice(0, 60)}”.`);
     this.folder = folder;
     this.name = `${folder.kind} ${folder.name} ${ofLink}`.trim();
@@ -79,11 +77,16 @@ export class Work {
   }
 
   get isAkka() {
-    return this.folder.kind === "program" || this.folder.kind === "actors";
+    return this.folder.kind === "program" || this.isOutdated;
+  }
+
+  /** Whether it has changes to an example of 0.5.0, which was not a whole program. They open as text. */
+  get isOutdated() {
+    return this.folder.kind === "actors";
   }
 
   get hasOriginals() {
-    return this.folder.kind !== "program" || this.folder.name !== DROPPED;
+    return !this.isOutdated && (this.folder.kind !== "program" || this.folder.name !== DROPPED);
   }
 
   get isChanged() {

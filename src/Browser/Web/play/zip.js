@@ -1,4 +1,5 @@
 // Writes a ZIP archive of texts, without compression.
+// The engine's ZipArchive would take the first download over its limit of 5 MB, and Download must work while no engine runs.
 
 const VERSION = 20;
 const NAMES_ARE_UTF8 = 0x800;

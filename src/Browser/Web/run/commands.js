@@ -1,5 +1,6 @@
 // Every action on a run is a console command, which has the line that one would type for it.
 import { Listeners } from "../base/listeners.js";
+import { readText } from "../base/text.js";
 import { messageOf } from "../base/words.js";
 
 /**
@@ -14,7 +15,7 @@ const quote = text => /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll
 
 /** @param {Values} values */
 const withFilesRead = async values => Object.fromEntries(await Promise.all(
-  Object.entries(values).map(async ([name, value]) => [name, value instanceof File ? await value.text() : value])));
+  Object.entries(values).map(async ([name, value]) => [name, value instanceof File ? await readText(value) : value])));
 
 export class Commands {
   /** @type {Listeners<Started>} */

@@ -13,16 +13,16 @@
  * @typedef {{at: number, kind: string, text: string, scenario?: string}} EventFrame
  * @typedef {{from: number, to?: number, text: string}} FaultBand
  * @typedef {{at: number, length: number, name: string, branch: number, branches: string[], saved: import("../play/types.js").Saved,
- *   ending?: string, nextDue?: number, nextCommand?: string, waiting: string[], variables: VariableFrame[], lines: SourceLine[],
- *   offers?: OfferFrame[], moreOffers: number}} PlayFrame
+ *   ending?: string, exitCode?: number, nextDue?: number, nextCommand?: string, waiting: string[], variables: VariableFrame[],
+ *   lines: SourceLine[], offers?: OfferFrame[], moreOffers: number}} PlayFrame
  * @typedef {{summary: string, paper: string, hasRoles: boolean, decides: boolean, givesUp?: string, variants: string[],
  *   faults?: BudgetFrame, parameters: SettingFrame[], palettes: PaletteFrame[]}} AboutFrame
  * @typedef {{outputs: import("./backend.js").Output[], id?: string}} ReplyFrame
  * @typedef {{name: string, text: string, ink: string, survivesCrash?: boolean}} FieldFrame
  * @typedef {{node: string, caption: string, leads?: number, trouble?: string, rows: RowFrame[], actors?: ActorFrame[], sent: number,
  *   messages: SampleFrame[], highlights: Highlight[], tallies: LiveTally[], isTraitor: boolean}} PartFrame
- * @typedef {{name: string, claim: string, standing: string, sentence: string, at: number, verdict?: string, needsFreshStart: boolean,
- *   headline?: string, caveat?: string}} VerdictFrame
+ * @typedef {{name: string, claim: string, verdict: string, sentence: string, at: number, needsFreshStart: boolean, headline?: string,
+ *   caveat?: string}} VerdictFrame
  * @typedef {{rate: number, remark?: string}} LoadStatus
  * @typedef {{at: number, node: string, command: string, outcome: "ok" | "failed" | "unknown", answer: string,
  *   millis: number}} LoggedOperation

@@ -72,7 +72,7 @@ export class LessonStage {
     this.#figure = { title: figureIn(look), isStepped };
     this.#showsFields = showsFields;
     this.backend.dress = dressingFor({ hidden, names, look });
-    this.#verdictsShown = look.includes("verdict") ? ["holds", "broken", "notJudged"] : goal ? [] : ["broken"];
+    this.#verdictsShown = look.includes("verdict") ? ["holds", "broken", "undecided"] : goal ? [] : ["broken"];
     this.again.disabled = !film || this.#range.from === shots.to;
     await (film ? this.backend.play(this.#range, film) : this.backend.show(shots.to));
   }
@@ -82,7 +82,7 @@ export class LessonStage {
     if (!shot) return;
     const note = noteOf(shot);
     this.view.classList.remove("blank");
-    this.view.verdict.hidden = !scenario?.verdicts?.some(({ standing }) => this.#verdictsShown.includes(standing));
+    this.view.verdict.hidden = !scenario?.verdicts?.some(({ verdict }) => this.#verdictsShown.includes(verdict));
     say(this.source, shot.source);
     update(this.#note, [at, shot.frame.play?.saved], () => note);
     this.#told.hidden = note !== undefined;

@@ -18,8 +18,7 @@ export async function openWholeOutput({ commands }) {
 export class ProgramConsole extends HTMLElement {
   #lines = make("ol", { "class": "scroll", "tabindex": 0, "aria-label": "The program's output",
     "data-empty": "It has printed nothing yet." });
-  #input = make("input", { "aria-label": "A line for the program", "autocomplete": "off", "maxlength": 1000,
-    "placeholder": "The program waits for a line" });
+  #input = make("input", { "aria-label": "A line for the program", "autocomplete": "off", "maxlength": 1000 });
   #reader = make("select", { "aria-label": "The node that gets the line" });
   #form = make("form", { submit: (/** @type {Event} */ event) => this.#send(event) },
     this.#reader, this.#input, make("button", {}, "Enter"));
@@ -67,6 +66,7 @@ export class ProgramConsole extends HTMLElement {
 
   /** @param {string[]} reading The line stays while it has the focus, because a program is not reading while it handles the last one. */
   #showInput(reading) {
+    this.#input.placeholder = reading.length > 0 ? "The program waits for a line" : "The program is not reading";
     if (reading.length === 0 && this.#form.contains(document.activeElement)) return;
     const chosen = this.#reader.value;
     this.#form.hidden = reading.length === 0;

@@ -6,22 +6,22 @@ import { openDiagram } from "./diagram-dialog.js";
 /** @typedef {NonNullable<import("./backend.js").ScenarioFrame["verdicts"]>[number]} Verdict */
 
 /** @type {Record<string, string>} The gravest first. */
-const SIGNS = { broken: "✗", notJudged: "?", holds: "✓", idle: "–" };
+const SIGNS = { broken: "✗", undecided: "?", holds: "✓", unchecked: "–" };
 
 /** @type {(gravest: Verdict[], time: string) => string} */
 function headlineOf([first, ...others], time) {
   const count = others.length + 1;
-  switch (first?.standing) {
+  switch (first?.verdict) {
     case "broken": return count === 1 ? first.headline ?? `${first.name} is broken` : `${count} properties are broken`;
-    case "notJudged": return `${count === 1 ? `${first.name}: not` : "Not"} judged${time && ` since ${time}`}`;
+    case "undecided": return `${count === 1 ? `${first.name}: not` : "Not"} judged${time && ` since ${time}`}`;
     case "holds": return `Nothing has broken: ${count === 1 ? "1 property holds" : `${count} properties hold`}`;
     default: return "Not judged";
   }
 }
 
 /** @param {Verdict} verdict */
-const entryOf = ({ name, standing, claim, sentence }) => make("li", { class: standing },
-  make("b", {}, `${SIGNS[standing]} ${name}`, (standing === "idle" || standing === "notJudged") && ": not judged"),
+const entryOf = ({ name, verdict, claim, sentence }) => make("li", { class: verdict },
+  make("b", {}, `${SIGNS[verdict]} ${name}`, (verdict === "unchecked" || verdict === "undecided") && ": not judged"),
   make("p", {}, claim), make("p", { class: "hint" }, sentence));
 
 export class RunVerdict extends HTMLElement {
@@ -46,16 +46,16 @@ export class RunVerdict extends HTMLElement {
   #show() {
     const { scenario, isConnected } = this.#backend;
     /** @type {Verdict[]} */
-    const verdicts = (scenario?.verdicts ?? []).map(verdict =>
-      isConnected || verdict.standing !== "holds" ? verdict : { ...verdict, standing: "notJudged", sentence: "The page has lost the lab." });
-    const standing = Object.keys(SIGNS).find(wanted => verdicts.some(verdict => verdict.standing === wanted)) ?? "idle";
-    const gravest = verdicts.filter(verdict => verdict.standing === standing);
+    const verdicts = (scenario?.verdicts ?? []).map(property =>
+      isConnected || property.verdict !== "holds" ? property : { ...property, verdict: "undecided", sentence: "The page has lost the lab." });
+    const worst = Object.keys(SIGNS).find(wanted => verdicts.some(({ verdict }) => verdict === wanted)) ?? "unchecked";
+    const gravest = verdicts.filter(({ verdict }) => verdict === worst);
     const time = this.#backend.nameOf(Math.min(...gravest.map(verdict => verdict.at ?? 0)));
-    this.className = standing;
-    say(this.#line, `${SIGNS[standing]} ${headlineOf(gravest, time)}`);
+    this.className = worst;
+    say(this.#line, `${SIGNS[worst]} ${headlineOf(gravest, time)}`);
     this.#showFindings(verdicts);
     if (!this.#details.open) return;
-    const judged = { broken: `Broken at ${time}.`, holds: `Checked up to ${time}.` }[standing] ?? "";
+    const judged = { broken: `Broken at ${time}.`, holds: `Checked up to ${time}.` }[worst] ?? "";
     const lag = scenario?.stage ? " A step counts once its disk is written." : "";
     say(this.#judged, scenario?.verdicts?.length === 0 ? "It has no properties that can be checked here." : judged + lag);
     update(this.#properties, verdicts.map(verdict => ({ ...verdict, at: 0 })), () => verdicts.map(entryOf));
@@ -65,9 +65,9 @@ export class RunVerdict extends HTMLElement {
   #showFindings(verdicts) {
     const { isLive, scenario, commands } = this.#backend;
     const hasRoles = Boolean(isLive && scenario?.stage);
-    const broken = verdicts.filter(verdict => verdict.standing === "broken");
+    const broken = verdicts.filter(({ verdict }) => verdict === "broken");
     const inHeadline = broken.length === 1 ? broken[0].headline?.length ?? 0 : 0;
-    const doubts = new Map(verdicts.filter(verdict => verdict.standing === "notJudged").map(doubt => [doubt.sentence, doubt.needsFreshStart]));
+    const doubts = new Map(verdicts.filter(({ verdict }) => verdict === "undecided").map(doubt => [doubt.sentence, doubt.needsFreshStart]));
     const restart = () => hasRoles && commands.find("scenario", "start")
       && button("Start afresh…", () => this.dispatchEvent(new CustomEvent("restart", { bubbles: true })));
     const caveats = verdicts.filter(verdict => verdict.caveat).map(({ name, caveat }) => [name, caveat]);

@@ -3,7 +3,6 @@ using Akka.Configuration;
 namespace ActorLab.Cluster;
 
 /// <summary>From a node's configuration to that of its actor system.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class NodeSystem
 {
     /// <summary>The name of every node's actor system, and a part of every address.</summary>
@@ -24,7 +23,7 @@ public static class NodeSystem
     public static AkkaAddress AddressOf(string host, int port, bool tls) => new(tls ? TlsProtocol : Protocol, Name, host, port);
 
     /// <summary>Whether remoting speaks TLS.</summary>
-    internal static bool HasTls(Config hocon) => hocon.GetBoolean(TlsKey);
+    public static bool HasTls(Config hocon) => hocon.GetBoolean(TlsKey);
 
     internal static IReadOnlyDictionary<NodeId, AkkaAddress> Peers(NodeConfig config, bool tls) =>
         config.Peers.ToDictionary(peer => peer.Id, peer => AddressOf(peer.Address, peer.RemotingPort, tls));
@@ -43,7 +42,7 @@ public static class NodeSystem
     /// <summary>Keeps durable keys and remembered entities in a <see cref="FileDurableStore"/>, in place of Akka's LMDB store.</summary>
     /// <param name="hocon">A node's settings. If they name a store of the user's own, that stays.</param>
     /// <param name="folder">A folder that no other node uses.</param>
-    internal static Config WithDurableStore(Config hocon, string folder)
+    public static Config WithDurableStore(Config hocon, string folder)
     {
         var pairs = new Dictionary<string, string>();
         var store = "";
@@ -63,7 +62,7 @@ public static class NodeSystem
     }
 
     /// <summary>Whether a <c>store-actor-class</c> means LMDB, which is the default.</summary>
-    internal static bool IsLmdb(string store) =>
+    public static bool IsLmdb(string store) =>
         store.Length == 0 || store.StartsWith("Akka.DistributedData.LightningDB.", StringComparison.Ordinal);
 
     /// <summary>DotNetty shuts a node down when an outgoing TLS handshake fails, as it does when the peer is killed at that moment.</summary>

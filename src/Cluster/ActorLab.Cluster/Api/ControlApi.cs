@@ -12,7 +12,7 @@ namespace ActorLab.Cluster;
 /// A node's control port: HTTP and JSON, apart from remoting, so that a cut link never cuts the console. Put
 /// <see cref="LabSecurity.UseLabSecurity"/> before it.
 /// </summary>
-internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuilder builder)
+public sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuilder builder)
 {
     private const int MaxTraceLines = 10_000;
     private const int MaxFollowers = 16;
@@ -57,9 +57,9 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
         new GateApi(node).Map(routes);
     }
 
-    internal static IResult Json(object value, int status = StatusCodes.Status200OK) => Results.Json(value, NodeJson.Options, statusCode: status);
+    public static IResult Json(object value, int status = StatusCodes.Status200OK) => Results.Json(value, NodeJson.Options, statusCode: status);
 
-    internal static IResult Refusal(int status, string sentence) => Json(new { error = sentence }, status);
+    public static IResult Refusal(int status, string sentence) => Json(new { error = sentence }, status);
 
     /// <summary>The answer of a handler, or status 400 with the sentence of the <see cref="FormatException"/> that it threw.</summary>
     internal static async Task<IResult> OrBadRequest(Task<IResult> answer)
@@ -76,7 +76,7 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
 
     /// <summary>The body as JSON; a sentence in the place of what the reader would throw.</summary>
     /// <exception cref="FormatException">The body is no such JSON.</exception>
-    internal static async Task<T> Body<T>(HttpRequest request, string shape)
+    public static async Task<T> Body<T>(HttpRequest request, string shape)
     {
         try
         {
@@ -242,7 +242,7 @@ internal sealed class ControlApi(LabNode node, ClusterView cluster, ScenarioBuil
 
     private static string Beginning(string text) => text.Length <= MaxStateText ? text : text[..MaxStateText] + "...";
 
-    internal static string NotRunning(LabNode node, string scenario) =>
+    public static string NotRunning(LabNode node, string scenario) =>
         $"{node.Node} does not run '{scenario}'. It runs: {Names(node.Scenarios.Select(running => running.Name))}.";
 
     internal static string NoRole(LabNode node, HostedScenario scenario, string role)

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 namespace ActorLab.Cluster;
 
 /// <summary>The operations that a scenario declares, over HTTP: <c>POST /scenarios/{scenario}/operations</c>.</summary>
-internal sealed class OperationsApi(LabNode node, ScenarioCatalogue catalogue)
+public sealed class OperationsApi(LabNode node, ScenarioCatalogue catalogue)
 {
     public static readonly TimeSpan DefaultLimit = TimeSpan.FromSeconds(5);
     public static readonly TimeSpan LeastLimit = TimeSpan.FromMilliseconds(10);

@@ -7,7 +7,6 @@ namespace ActorLab.Cluster;
 /// <param name="Role">Such as <c>coordinator</c>.</param>
 /// <param name="Note">How the note begins, see <see cref="Turn{TMessage}.Note"/>.</param>
 /// <param name="AfterDisk">Whether the turn's disk is written first. Of its messages none leaves but those that may leave before the disk.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CrashPoint(string Role, string Note, bool AfterDisk)
 {
     internal bool IsIn(IReadOnlyList<Effect> effects, Address self, bool afterDisk) =>

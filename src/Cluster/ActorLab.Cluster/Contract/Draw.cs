@@ -5,4 +5,4 @@ namespace ActorLab.Cluster;
 /// <param name="Number">Its number for the load; of a planned one, its place in <see cref="Scenario.Workload"/>.</param>
 /// <param name="Seed">Of the load's random numbers; null for a planned one.</param>
 /// <param name="Users">How many ask at once, of all nodes together.</param>
-internal sealed record Draw(string Role, long Number, int? Seed, int Users = 1);
+public sealed record Draw(string Role, long Number, int? Seed, int Users = 1);

@@ -7,7 +7,6 @@ namespace ActorLab.Cluster;
 /// <param name="Held">The messages that wait, oldest first.</param>
 /// <param name="Timers">The armed timers.</param>
 /// <param name="Lost">How many messages found the gate full.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record GateStatus(
     string Scenario, string Role, long Incarnation, IReadOnlyList<HeldMessage> Held, IReadOnlyList<string> Timers, long Lost);
 
@@ -18,7 +17,6 @@ public sealed record GateStatus(
 /// <param name="Cause">The number of the envelope whose turn sent it; 0 for none.</param>
 /// <param name="Text">In canonical text.</param>
 /// <param name="Payload">As the codec of the role writes it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HeldMessage(string From, long Incarnation, long Number, long Cause, string Text, byte[] Payload)
 {
     /// <summary>The sender's clocks at the turn that sent it: Lamport's, then the entries of the vector; null where nobody knows.</summary>
@@ -26,25 +24,19 @@ public sealed record HeldMessage(string From, long Incarnation, long Number, lon
 }
 
 /// <summary>The body of <c>POST /gates/deliver</c> and <c>/gates/drop</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record GateMessageCall(string Scenario, string Role, string From, long Number);
 
 /// <summary>The body of <c>POST /gates/expire</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record GateTimerCall(string Scenario, string Role, string Timer);
 
 /// <summary>The body of <c>POST /gates/finish</c>: a work that the role has under way comes to its end.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record GateWorkCall(string Scenario, string Role, string Work);
 
 /// <summary>The body of <c>POST /gates/clock</c>: what the role's clock shows from here on, in microseconds.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record GateClockCall(string Scenario, string Role, long Earliest, long Latest);
 
 /// <summary>The body of <c>POST /gates/hold</c>: puts a message back that was taken from an earlier process of the node.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record GateHoldCall(string Scenario, string Role, HeldMessage Message);
 
 /// <summary>The body of <c>POST /gates/operate</c>: a message from outside, as the codec of the role writes it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record GateOperateCall(string Scenario, string Role, byte[] Payload);

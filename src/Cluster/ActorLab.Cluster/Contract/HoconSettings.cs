@@ -3,7 +3,6 @@ using Akka.Configuration;
 namespace ActorLab.Cluster;
 
 /// <summary>Settings out of the nodes' HOCON.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class HoconSettings(Config hocon) : ISettings
 {
     public TimeSpan Time(string key) => Read(key, () =>

@@ -4,7 +4,6 @@ using ActorLab.Console;
 namespace ActorLab.Cluster;
 
 /// <summary>The nodes of a running lab, as a scenario's own <see cref="ScenarioEntry.Commands"/> see them.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public interface ILabNodes
 {
     /// <summary>Running or not.</summary>

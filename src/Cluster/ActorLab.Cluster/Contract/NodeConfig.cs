@@ -9,7 +9,6 @@ namespace ActorLab.Cluster;
 /// <param name="RemotingPort">For the other nodes.</param>
 /// <param name="ControlPort">For the controller, the console and HTTP clients.</param>
 /// <param name="ClientPort">For clients of another system's protocol; 0 where none are served.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodePeer(string Name, string Address, int RemotingPort, int ControlPort, int ClientPort = 0)
 {
     [JsonIgnore]
@@ -30,7 +29,6 @@ public enum StoreKind
 }
 
 /// <summary>All that a node process is told, in one JSON file that its launcher writes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeConfig
 {
     /// <summary>Such as <c>n1</c>.</summary>
@@ -103,7 +101,7 @@ public sealed record NodeConfig
     /// </summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    internal long LastIncarnation { get; init; }
+    public long LastIncarnation { get; init; }
 
     /// <exception cref="NodeRefusal">There is no such file, or it holds no node's configuration.</exception>
     public static NodeConfig Read(string path)
@@ -128,9 +126,7 @@ public sealed record NodeConfig
 }
 
 /// <summary>A node does not start; the sentence says why and what to do. Its process ends with exit code 2.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeRefusal(string sentence, Exception? inner = null) : Exception(sentence, inner);
 
 /// <summary>A node does not do what it was asked, yet; the sentence says why. Asking again later may help.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeBusy(string sentence) : Exception(sentence);

@@ -5,7 +5,6 @@ using System.Text.Json.Serialization;
 namespace ActorLab.Cluster;
 
 /// <summary>How control ports write JSON: camel case, enums by name.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class NodeJson
 {
     public static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
@@ -21,7 +20,6 @@ public static class NodeJson
 }
 
 /// <summary>What of a fault plan nodes obey, as JSON: <c>{"version": 3, "cuts": ["n1>n2"]}</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FaultPlanJson(long Version, IReadOnlyList<string> Cuts)
 {
     /// <summary>More than a list of people may have: a plan that is played has some beside them.</summary>

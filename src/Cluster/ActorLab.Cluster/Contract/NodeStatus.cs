@@ -52,7 +52,7 @@ public sealed record RoleStatus(string Scenario, string Address, long Incarnatio
     /// <summary>Why it cannot work now, as a sentence: it is halted, boots again, or waits for the shared journal. Null if it can.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal string? Trouble { get; init; }
+    public string? Trouble { get; init; }
 
     /// <summary>Why its turns no longer reach the live verdict; null while they do.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -78,7 +78,7 @@ public sealed record LinkFaultStatus(long Version, IReadOnlyList<RuleCount> Rule
 {
     /// <summary>Messages of roles that were sent into a cut link, since the node's process began.</summary>
     [JsonInclude]
-    internal long LostInCuts { get; init; }
+    public long LostInCuts { get; init; }
 }
 
 /// <param name="Rule">Its id.</param>
@@ -90,7 +90,7 @@ public sealed record RuleCount(string Rule, string To, long Seen, long Hit)
     /// <summary>The sender of letters to sharded entities, which meet the rules on arrival; null for what leaves this node.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal string? From { get; init; }
+    public string? From { get; init; }
 }
 
 /// <param name="To">The other end.</param>
@@ -102,7 +102,7 @@ public sealed record LineStatus(string To, int Waiting, long Bytes, long NoRoom)
     /// <inheritdoc cref="RuleCount.From"/>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal string? From { get; init; }
+    public string? From { get; init; }
 }
 
 /// <summary>What <c>GET /scenarios/{scenario}/roles/{role}/state</c> answers: the durable state, never what is ahead of the disk.</summary>
@@ -143,21 +143,18 @@ public sealed record TraceClock(string Start, long Lamport, IReadOnlyDictionary<
 /// <param name="Operation">The name of one of the scenario's operations.</param>
 /// <param name="Arguments">By the names of its parameters.</param>
 /// <param name="Timeout">Such as <c>2s</c>; five seconds when left out.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OperationCall(string Operation, IReadOnlyDictionary<string, string>? Arguments, string? Timeout)
 {
     /// <summary>An operation of the scenario's workload, in the place of name and arguments.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal Draw? Draw { get; init; }
+    public Draw? Draw { get; init; }
 }
 
 /// <summary>The body of <c>POST /cluster/down</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DownCall(string Node);
 
 /// <summary>What <c>PUT /faults</c> and <c>PUT /scenarios</c> answer.</summary>
 /// <param name="Applied">False when the node had this plan or a newer one.</param>
 /// <param name="Version">Of the plan in force.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PlanTaken(bool Applied, long Version);

@@ -17,7 +17,6 @@ namespace ActorLab.Cluster;
 /// command to start or stop could be lost or repeated. Disks are reused only with the same parameters, or roles would keep promises that
 /// they never made.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ScenarioPlan(string Name, IReadOnlyDictionary<string, int> Parameters, int Run = 1, int Start = 1)
 {
     /// <summary>The name of the actor above its roles, and of the scenario on the wire.</summary>
@@ -39,7 +38,6 @@ public sealed record ScenarioPlan(string Name, IReadOnlyDictionary<string, int> 
 /// <summary>All that a node shall run: in its configuration, and the body of <c>PUT /scenarios</c>.</summary>
 /// <param name="Version">Greater than those before; a node that has this one or a newer one changes nothing.</param>
 /// <param name="Scenarios">No name twice.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ScenarioPlans(long Version, IReadOnlyList<ScenarioPlan> Scenarios)
 {
     public static ScenarioPlans None { get; } = new(0, []);
@@ -47,7 +45,7 @@ public sealed record ScenarioPlans(long Version, IReadOnlyList<ScenarioPlan> Sce
     /// <summary>By label, for the scenarios whose time was ever held.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal IReadOnlyDictionary<string, TimePlan>? Times { get; init; }
+    public IReadOnlyDictionary<string, TimePlan>? Times { get; init; }
 
-    internal TimePlan TimeOf(ScenarioPlan plan) => Times?.GetValueOrDefault(plan.Label) ?? TimePlan.Real;
+    public TimePlan TimeOf(ScenarioPlan plan) => Times?.GetValueOrDefault(plan.Label) ?? TimePlan.Real;
 }

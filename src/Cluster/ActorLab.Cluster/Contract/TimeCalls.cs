@@ -4,7 +4,7 @@ namespace ActorLab.Cluster;
 /// <param name="IsHeld">The lab moves it, one event at a time. Otherwise it runs by itself.</param>
 /// <param name="Lag">How far it is behind real time, from having been held.</param>
 /// <param name="Shows">Where held time has got to, for a node that starts; null if the lab has not moved it yet.</param>
-internal sealed record TimePlan(bool IsHeld, long Lag, long? Shows = null)
+public sealed record TimePlan(bool IsHeld, long Lag, long? Shows = null)
 {
     public static TimePlan Real { get; } = new(false, 0);
 }
@@ -13,9 +13,9 @@ internal sealed record TimePlan(bool IsHeld, long Lag, long? Shows = null)
 /// <param name="Now">Where the scenario's time is; 0 only to look.</param>
 /// <param name="Move">What is to happen then.</param>
 /// <param name="Awaited">Messages that were sent to this node. The answer waits a moment for them.</param>
-internal sealed record TimeCall(long Now, TimeMove? Move = null, IReadOnlyList<MessageKey>? Awaited = null);
+public sealed record TimeCall(long Now, TimeMove? Move = null, IReadOnlyList<MessageKey>? Awaited = null);
 
-internal enum MoveKind
+public enum MoveKind
 {
     Deliver,
     Drop,
@@ -24,10 +24,10 @@ internal enum MoveKind
 }
 
 /// <summary>Something that happens at a role, to a message or to a timer.</summary>
-internal sealed record TimeMove(MoveKind Kind, string Role, MessageKey? Message = null, string? Timer = null);
+public sealed record TimeMove(MoveKind Kind, string Role, MessageKey? Message = null, string? Timer = null);
 
 /// <summary>A message, by its sender and the number of its envelope. Its copies have the same key.</summary>
-internal sealed record MessageKey(string From, long Number)
+public sealed record MessageKey(string From, long Number)
 {
     /// <summary>Reads a sender or a receiver, which may also be outside all nodes, or a node that has no roles.</summary>
     public static Address AddressOf(string text) => text == Address.Outside.ToString() ? Address.Outside
@@ -42,12 +42,12 @@ internal sealed record MessageKey(string From, long Number)
 /// <param name="Timers">The armed timers.</param>
 /// <param name="Turns">Since its last answer.</param>
 /// <param name="Sent">What these turns sent.</param>
-internal sealed record TimeView(
+public sealed record TimeView(
     long Shows, string? Refusal, IReadOnlyList<SlowMessage> Held, IReadOnlyList<ArmedTimer> Timers, IReadOnlyList<ToldTurn> Turns,
     IReadOnlyList<SlowMessage> Sent);
 
 /// <summary>A message while time is held. Only its sender knows what the link did to it, and whether it is a lie.</summary>
-internal sealed record SlowMessage(MessageKey Key, string To, string Name, string Text)
+public sealed record SlowMessage(MessageKey Key, string To, string Name, string Text)
 {
     /// <summary>Why it will not arrive; null if it will.</summary>
     public string? LostTo { get; init; }
@@ -65,4 +65,4 @@ internal sealed record SlowMessage(MessageKey Key, string To, string Name, strin
 }
 
 /// <summary>A timer that expires at <paramref name="Due"/>, after <paramref name="Length"/> microseconds in all.</summary>
-internal sealed record ArmedTimer(string Role, string Name, long Due, long Length);
+public sealed record ArmedTimer(string Role, string Name, long Due, long Length);

@@ -8,7 +8,6 @@ namespace ActorLab.Cluster;
 /// </summary>
 /// <param name="Lab">See <see cref="NodeConfig.LabId"/>; empty for no check.</param>
 /// <param name="Node">Its name.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record JournalOwner(string Lab, string Node)
 {
     /// <summary>Names the owner in the file, unless it names one already.</summary>

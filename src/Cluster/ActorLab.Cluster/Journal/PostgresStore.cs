@@ -7,7 +7,6 @@ namespace ActorLab.Cluster;
 /// The journals of a lab in a PostgreSQL database: a schema for each node, named after the lab and the node, so that several
 /// labs share a database and no node mistakes the tables of another for its own. Every commit is synced.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PostgresStore
 {
     /// <summary>

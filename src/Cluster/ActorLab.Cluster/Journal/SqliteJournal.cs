@@ -15,7 +15,6 @@ namespace ActorLab.Cluster;
 /// The library costs over a third of a single client's write, and almost a fifth of a node's start. Either side can read what the other
 /// wrote. The price is that a node's roles wait for each other's syncs, and that a hanging write ignores <c>call-timeout</c>.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
 {
     /// <summary>

@@ -9,7 +9,6 @@ namespace ActorLab.Cluster;
 /// The SQLite file of a node: with a write-ahead log, and synced on every commit, so that what is acknowledged survives
 /// a power failure.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class SqliteStore
 {
     public const string FileName = "journal.db";

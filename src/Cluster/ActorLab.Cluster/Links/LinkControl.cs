@@ -12,7 +12,6 @@ namespace ActorLab.Cluster;
 /// cut as the roles do. What is sent into a cut link is lost: see also <see cref="RolePost.IsCut"/>. Rules for messages are
 /// another matter: they strike envelopes of roles only (see <see cref="LinkLines"/>), and membership feels nothing of them.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LinkControl
 {
     private readonly SemaphoreSlim _one = new(1);

@@ -6,7 +6,6 @@ namespace ActorLab.Cluster;
 /// Counts and samples what a scenario does on a node, but only while somebody looks. Texts are made at the look, and only for
 /// the samples. Safe for any thread.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ActivitySampler
 {
     /// <summary>It stops this long after the last look.</summary>
@@ -20,7 +19,7 @@ public sealed class ActivitySampler
     private Period _period = new();
     private long _watchedUntil;
 
-    internal bool IsWatched => Environment.TickCount64 < Volatile.Read(ref _watchedUntil);
+    public bool IsWatched => Environment.TickCount64 < Volatile.Read(ref _watchedUntil);
 
     /// <summary>An operation of a user ended.</summary>
     /// <param name="command">A value with a canonical form, or a text.</param>
@@ -44,7 +43,7 @@ public sealed class ActivitySampler
     internal void Sent(SentMessage sent) => Count(sent);
 
     /// <summary>For a message that is not a role's. Its age is set at the look.</summary>
-    internal void Sent(SeenMessage seen) => Count(seen);
+    public void Sent(SeenMessage seen) => Count(seen);
 
     internal void Achieved(Highlight highlight)
     {
@@ -54,7 +53,7 @@ public sealed class ActivitySampler
         }
     }
 
-    internal RecentActivity Take(LiveForm form)
+    public RecentActivity Take(LiveForm form)
     {
         var now = Environment.TickCount64;
         Period past;

@@ -7,7 +7,6 @@ namespace ActorLab.Cluster;
 /// Where feeds are kept. Each start of a scenario in a process writes a stream of numbered files. An entry is its length, a
 /// timestamp of the monotonic clock that all processes of a machine share, and a <see cref="FeedEntry"/>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class FeedFiles
 {
     internal const int HeadBytes = sizeof(int) + sizeof(long);

@@ -4,7 +4,6 @@ using MemoryPack;
 namespace ActorLab.Cluster;
 
 /// <summary>Merges the feeds that the nodes write for one run, and deletes each file that it has read to the end.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FeedReader(string folder, ScenarioPlan plan) : IDisposable
 {
     /// <summary>More than the measured clock of another machine is off by. An entry waits no longer for its cause.</summary>

@@ -8,7 +8,6 @@ namespace ActorLab.Cluster;
 /// <param name="Gap">Why its feed ended.</param>
 /// <param name="Rows">Its state; null if it is the same as at the last look.</param>
 /// <param name="Activity">What it did.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Glimpse(
     string Label, string Caption, long? Leads, string? Trouble, string? Gap, IReadOnlyList<GlimpseRow>? Rows, RecentActivity Activity)
 {
@@ -22,11 +21,9 @@ public sealed record Glimpse(
 }
 
 /// <inheritdoc cref="StateRow"/>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record GlimpseRow(string Name, IReadOnlyList<StateCell> Cells, long? First, string? Note, bool ShouldAgree);
 
 /// <summary>What a scenario did on a node between two looks: exact counts, and samples.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RecentActivity(
     long Sent, IReadOnlyList<SeenMessage> Messages, IReadOnlyList<Highlight> Highlights, OperationCounts Counts, IReadOnlyList<SeenOperation> Operations)
 {
@@ -34,7 +31,6 @@ public sealed record RecentActivity(
 }
 
 /// <summary>A message to another node, and how many milliseconds before the look it left.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SeenMessage(string To, string Name, bool IsLost, long Age)
 {
     /// <summary>A traitor sent it in the place of the truth.</summary>
@@ -48,11 +44,9 @@ public sealed record SeenMessage(string To, string Name, bool IsLost, long Age)
 }
 
 /// <summary>An operation that ended, and how many milliseconds before the look it did.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SeenOperation(string Command, Outcome Outcome, string Answer, double Millis, long Age);
 
 /// <summary>How operations ended. The times are the sum and the maximum over those that were answered.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct OperationCounts(long Answered, long Refused, long Unknown, double Millis, double MaxMillis)
 {
     public static OperationCounts Of(Outcome outcome, double millis) => outcome switch

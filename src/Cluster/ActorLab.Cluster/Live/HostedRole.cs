@@ -1,7 +1,6 @@
 namespace ActorLab.Cluster;
 
 /// <summary>What others may see of a role of this node: nothing that is ahead of its disk. Safe for any thread.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class HostedRole(Address address, Func<object, object, string?>? becomes = null)
 {
     private readonly TaskCompletionSource _settled = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -28,7 +27,7 @@ public sealed class HostedRole(Address address, Func<object, object, string?>? b
     internal string? Stalled { get; set; }
 
     /// <summary>Why it cannot work now, as a sentence; null if it can.</summary>
-    internal string? Trouble => HaltReason ?? Stalled ?? (!Running && Broke is { } why ? $"{address} failed and boots again: {why}" : null);
+    public string? Trouble => HaltReason ?? Stalled ?? (!Running && Broke is { } why ? $"{address} failed and boots again: {why}" : null);
 
     /// <summary>Whether it halted because what it had kept cannot be read.</summary>
     public bool Damaged => _phase.Damaged;

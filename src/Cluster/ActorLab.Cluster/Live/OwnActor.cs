@@ -6,7 +6,7 @@ namespace ActorLab.Cluster;
 /// <param name="Role">Its name in addresses.</param>
 /// <param name="Type">The name of its class.</param>
 /// <param name="Find">Returns the actor of a node.</param>
-internal sealed record OwnActor(string Role, string Type, Func<ActorSystem, IActorRef> Find)
+public sealed record OwnActor(string Role, string Type, Func<ActorSystem, IActorRef> Find)
 {
     private const int MaxFields = 4;
 

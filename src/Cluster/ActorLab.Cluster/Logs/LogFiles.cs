@@ -7,7 +7,6 @@ namespace ActorLab.Cluster;
 /// A log on disk, one JSON object a line. Each file is named after the position of its first byte in the whole log, so a reader's
 /// position stays valid when old files are deleted or the node restarts. Nothing is buffered: a line survives a kill.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LogFiles(string folder, int fileBytes = 512 * 1024) : IDisposable
 {
     private const int FilesKept = 4;

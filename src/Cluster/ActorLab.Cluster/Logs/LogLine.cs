@@ -8,14 +8,12 @@ namespace ActorLab.Cluster;
 /// <param name="Text">What happened.</param>
 /// <param name="Request">See <see cref="RequestNotes"/>.</param>
 /// <param name="Clock">Of the role's turn; null for a line of the process.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LogLine(long At, string Node, string Source, string Level, string Text, string? Request = null, LogClock? Clock = null);
 
 /// <summary>The vector clock of the turn that wrote a line.</summary>
 /// <param name="Start">The start of a scenario within which it counts.</param>
 /// <param name="Role">The writer's own place in <paramref name="Ticks"/>.</param>
 /// <param name="Ticks">How many turns of each role the writer knew of.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LogClock(string Start, int Role, IReadOnlyList<long> Ticks)
 {
     /// <summary>Whether this turn is the other one or happened before it.</summary>
@@ -23,7 +21,6 @@ public sealed record LogClock(string Start, int Role, IReadOnlyList<long> Ticks)
 }
 
 /// <summary>Lines of a log, oldest first, and the position after the last of them.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LogPage(IReadOnlyList<LogLine> Lines, long Next)
 {
     /// <summary>Whether lines before these were deleted before the reader got to them.</summary>

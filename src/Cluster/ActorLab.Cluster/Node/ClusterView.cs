@@ -5,7 +5,7 @@ using Akka.Cluster;
 namespace ActorLab.Cluster;
 
 /// <summary>A node's status, and what it can do to the Akka cluster's membership.</summary>
-internal sealed class ClusterView(LabNode node, IReadOnlyDictionary<NodeId, AkkaAddress> peers)
+public sealed class ClusterView(LabNode node, IReadOnlyDictionary<NodeId, AkkaAddress> peers)
 {
     private static readonly DateTime ProcessBegan = Process.GetCurrentProcess().StartTime.ToUniversalTime();
 

@@ -7,7 +7,7 @@ namespace ActorLab.Cluster;
 /// Finds out why this node was marked as down, which ends its process. Only the node that leads the resolver logs the decision, so each
 /// node works it out from what it saw at that moment.
 /// </summary>
-internal sealed class Downing(bool hasResolver)
+public sealed class Downing(bool hasResolver)
 {
     /// <summary>What stands between the node's name and the reason in the last line that it prints.</summary>
     public const string ByResolver = " was ended by the split-brain resolver: ";

@@ -6,7 +6,6 @@ namespace ActorLab.Cluster;
 /// <summary>A scenario on its way to a node.</summary>
 /// <param name="Scenario">What runs.</param>
 /// <param name="Plan">How it was asked for.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ScenarioSetup(Scenario Scenario, ScenarioPlan Plan)
 {
     public ScenarioSetup(Scenario scenario)

@@ -10,7 +10,6 @@ namespace ActorLab.Cluster;
 /// A peer is let in when it shows the same one and proves that it has the key, which only this user can read. No authority signs
 /// it, and no name or date in it matters.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LabCertificate
 {
     /// <summary>Its file in a lab's data folder.</summary>

@@ -6,7 +6,6 @@ using Akka.Event;
 namespace ActorLab.Cluster;
 
 /// <summary>What a node needs beyond its actor system.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeSetup
 {
     public required NodeId Node { get; init; }
@@ -45,13 +44,12 @@ public sealed record NodeSetup
     internal Func<bool> HasRoom { get; init; } = () => true;
 
     /// <summary>Whether <see cref="LinkProbe"/> drops connections that carry nothing. If not, it only observes, and Akka is on its own.</summary>
-    internal bool RepairsLinks { get; init; } = true;
+    public bool RepairsLinks { get; init; } = true;
 }
 
 /// <summary>A recording to be made.</summary>
 /// <param name="Path">The file.</param>
 /// <param name="Start">What runs.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RecordingPlan(string Path, RecordedLine.Start Start);
 
 /// <summary>A node: the roles of its scenarios in an actor system, and the doors to them.</summary>
@@ -87,7 +85,7 @@ public sealed class LabNode : IDisposable
     public NodeId Node => _setup.Node;
 
     /// <summary>How many nodes the lab has, this one included.</summary>
-    internal int Nodes => _setup.Peers.Keys.Append(Node).Distinct().Count();
+    public int Nodes => _setup.Peers.Keys.Append(Node).Distinct().Count();
 
     /// <summary>What it runs, in the order of their names.</summary>
     public IReadOnlyList<HostedScenario> Scenarios => [.. Volatile.Read(ref _scenarios).Values];

@@ -6,7 +6,6 @@ namespace ActorLab.Cluster;
 /// Closes a log at the end of a program. Its file writes what it still holds then, and throws on a full disk: that must not
 /// take the place of the reason why the program ends.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LogEnd(Logger log) : IAsyncDisposable
 {
     public async ValueTask DisposeAsync()

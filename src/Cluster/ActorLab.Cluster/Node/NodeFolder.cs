@@ -7,7 +7,6 @@ namespace ActorLab.Cluster;
 /// The data folder of one node: says whose it is, lets one process in, and counts the boots. A folder that belongs to
 /// another node or lab is refused, since its journal would make this node remember promises it never gave.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeFolder : IDisposable
 {
     private const int Format = 2;

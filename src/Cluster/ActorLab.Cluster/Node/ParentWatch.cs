@@ -8,7 +8,6 @@ namespace ActorLab.Cluster;
 /// started it ends: SIGKILL, because it is the one signal that also ends a process that is paused. On Windows the launcher's
 /// job object does the same. Everywhere a timer looks whether the launcher still runs.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ParentWatch : IDisposable
 {
     private const int PrSetPDeathSig = 1;

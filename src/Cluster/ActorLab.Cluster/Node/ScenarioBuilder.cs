@@ -3,7 +3,7 @@ using Akka.Configuration;
 namespace ActorLab.Cluster;
 
 /// <summary>Builds the scenarios that a node is asked to run.</summary>
-internal sealed class ScenarioBuilder(NodeConfig config, ScenarioCatalogue catalogue, Config hocon)
+public sealed class ScenarioBuilder(NodeConfig config, ScenarioCatalogue catalogue, Config hocon)
 {
     private IReadOnlyList<string> Nodes => [.. config.Peers.Select(peer => peer.Name)];
 

@@ -8,7 +8,6 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorLab.Cluster;
 
 /// <summary>A scenario that nodes can run, with what it wants of Akka and of the control port.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public record ScenarioEntry : ClusterForm
 {
     public ScenarioEntry(ClusterForm form)
@@ -31,7 +30,7 @@ public record ScenarioEntry : ClusterForm
     public Func<LabNode, HostedScenario, Task<Seq<StateRow>>>? ReadRows { get; init; }
 
     /// <summary>The actor whose state those rows show.</summary>
-    internal OwnActor? OwnActor { get; init; }
+    public OwnActor? OwnActor { get; init; }
 
     /// <summary>Adds the scenario's own HTTP routes to the control port, behind its token check.</summary>
     public Action<IEndpointRouteBuilder, LabNode>? MapRoutes { get; init; }
@@ -43,11 +42,9 @@ public record ScenarioEntry : ClusterForm
 /// <summary>A protocol of another system, which a node serves on a port of its own where it was asked to, over HTTP/2.</summary>
 /// <param name="AddServices">What it needs.</param>
 /// <param name="Use">Handles the requests. No check of the control port is before it: it wants the lab's token by itself.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClientApi(Action<IServiceCollection, LabNode, NodeConfig, string> AddServices, Action<IApplicationBuilder> Use);
 
 /// <summary>The scenarios that a node process can run.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ScenarioCatalogue
 {
     private readonly IEnumerable<ScenarioEntry> _entries;
@@ -60,7 +57,7 @@ public sealed class ScenarioCatalogue
     }
 
     /// <summary>For entries that take time to build: a search reads no further than it must.</summary>
-    internal ScenarioCatalogue(IEnumerable<ScenarioEntry> entries, Func<string> build) => (_entries, _build) = (entries, build);
+    public ScenarioCatalogue(IEnumerable<ScenarioEntry> entries, Func<string> build) => (_entries, _build) = (entries, build);
 
     public IReadOnlyList<ScenarioEntry> Entries => field ??= [.. _entries];
 
@@ -78,7 +75,7 @@ public sealed class ScenarioCatalogue
         ?? throw new NodeRefusal(
             $"There is no scenario '{name}'. There are: {string.Join(", ", Entries.Select(entry => entry.Name))}.");
 
-    internal ScenarioEntry? FindOrNull(string name) =>
+    public ScenarioEntry? FindOrNull(string name) =>
         _found.TryGetValue(name, out var known) ? known
         : _entries.FirstOrDefault(entry => entry.Name == name) is { } listed ? _found[name] = listed
         : Others?.Invoke(name);

@@ -9,7 +9,6 @@ namespace ActorLab.Cluster;
 public sealed record OperationResult(Outcome Outcome, object? Reply, string Reason);
 
 /// <summary>Where the operations of users enter the roles of this node, and where their callers wait.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class OperationGateway : IDisposable
 {
     /// <summary>What a role gets beyond the limit that it was told, so that its own answer comes first.</summary>

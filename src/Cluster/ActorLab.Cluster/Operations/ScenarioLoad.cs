@@ -4,13 +4,13 @@ namespace ActorLab.Cluster;
 /// <param name="Outcome">As the client role reported it.</param>
 /// <param name="Text">The reply as text, or why there is none.</param>
 /// <param name="Judged">The reply for the history's judge, in the place of the text: see <see cref="JudgedForm"/>.</param>
-internal sealed record DrawnAnswer(Outcome Outcome, string Text, byte[]? Judged = null);
+public sealed record DrawnAnswer(Outcome Outcome, string Text, byte[]? Judged = null);
 
 /// <summary>
 /// The workload that the simulator runs, on the cluster. A client and a node both draw an operation from the same seed, so the client
 /// knows what it asked even if the node dies, and a workload needs no second form for the wire.
 /// </summary>
-internal sealed class ScenarioLoad(ClusterForm form, Scenario scenario, IReadOnlyDictionary<string, int> parameters)
+public sealed class ScenarioLoad(ClusterForm form, Scenario scenario, IReadOnlyDictionary<string, int> parameters)
 {
     private const int MaxReplyLength = 200;
 

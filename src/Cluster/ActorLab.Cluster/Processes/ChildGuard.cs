@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using System.Text;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Cluster;
 
 /// <summary>
 /// Kills what the lab leaves behind on Unix. A shell beside the lab waits for the lab's end, and then kills the children and their process

@@ -1,9 +1,9 @@
 using System.Text;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Cluster;
 
 /// <summary>Reads what a child prints, in bounded memory however much that is.</summary>
-internal static class ChildOutput
+public static class ChildOutput
 {
     /// <summary>The rest of a longer line is left out.</summary>
     public const int MaxLineBytes = 64 << 10;

@@ -3,16 +3,16 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Cluster;
 
 /// <summary>A child's exit code, and the lines that it printed, without the empty ones.</summary>
-internal sealed record ChildResult(int ExitCode, IReadOnlyList<string> Output, IReadOnlyList<string> Errors);
+public sealed record ChildResult(int ExitCode, IReadOnlyList<string> Output, IReadOnlyList<string> Errors);
 
 /// <summary>
 /// The one way to start a process. A child, and all that it starts, ends with the lab, even if the lab is killed: <see cref="ChildGuard"/>
 /// sees to that on Unix, and <see cref="WindowsJob"/> on Windows. Safe for any thread.
 /// </summary>
-internal static class ChildProcesses
+public static class ChildProcesses
 {
     private static readonly Dictionary<Process, Child> Running = [];
     private static readonly ConditionalWeakTable<ProcessStartInfo, Func<Func<Process>, Process>> Starters = [];

@@ -1,7 +1,7 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Cluster;
 
 /// <summary>Splits a program's output into lines, without their ends and without byte-order marks.</summary>
-internal sealed class LineReader(Stream pipe, int maxBytes)
+public sealed class LineReader(Stream pipe, int maxBytes)
 {
     private const int UsualBytes = 16 << 10;
 

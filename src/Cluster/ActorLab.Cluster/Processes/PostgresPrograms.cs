@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Cluster;
 
 /// <summary>Finds and starts the programs of the installed PostgreSQL, on Linux.</summary>
-internal static class PostgresPrograms
+public static class PostgresPrograms
 {
     public const string Missing = "There is no PostgreSQL on this machine: Debian's package postgresql has it.";
 

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Cluster;
 
 /// <summary>On Windows a child inherits its parent's standard streams as well as getting its own.</summary>
 internal static partial class WindowsHandles

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
 using Microsoft.Win32.SafeHandles;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Cluster;
 
 /// <summary>A job whose processes Windows ends when its last handle closes, at the latest when the lab ends.</summary>
 [SupportedOSPlatform("windows")]

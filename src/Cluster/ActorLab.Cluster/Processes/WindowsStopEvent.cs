@@ -1,13 +1,13 @@
 using System.Runtime.Versioning;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Cluster;
 
 /// <summary>
 /// Windows has no SIGTERM, so the lab asks a node to stop by setting an event that is named after the node's process. Either side may
 /// create the event, so a request also reaches a node that is still starting.
 /// </summary>
 [SupportedOSPlatform("windows")]
-internal static class WindowsStopEvent
+public static class WindowsStopEvent
 {
     /// <summary>Asks a process to stop. The request stands until the result is disposed.</summary>
     public static IDisposable Set(int pid)

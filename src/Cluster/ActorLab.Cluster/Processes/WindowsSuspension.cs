@@ -4,11 +4,11 @@ using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
 using Microsoft.Win32.SafeHandles;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Cluster;
 
 /// <summary>What Windows has in place of SIGSTOP and SIGCONT.</summary>
 [SupportedOSPlatform("windows")]
-internal static partial class WindowsSuspension
+public static partial class WindowsSuspension
 {
     private const int ProcessIsTerminating = unchecked((int)0xC000_010A);
 

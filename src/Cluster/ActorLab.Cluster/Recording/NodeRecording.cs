@@ -5,7 +5,6 @@ namespace ActorLab.Cluster;
 /// that the end of the process, however sudden, takes none away. It ends by itself at its full size, or when it cannot be
 /// written: then nothing follows, so that what is there has no gap. Roles share it.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeRecording : IDisposable
 {
     private const int RoomForTheLastLine = 512;

@@ -1,7 +1,6 @@
 namespace ActorLab.Cluster;
 
 /// <summary>The end of a recording, where the node's next process goes on, or the lab adds the story of the run.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class RecordingTail
 {
     private const int Chunk = 64 * 1024;

@@ -9,7 +9,7 @@ namespace ActorLab.Cluster.Crdt;
 /// What Akka's sets and maps hold and do not show. Public methods tell what a set contains, but not which additions are in force:
 /// two sets of equal elements may go on differently.
 /// </summary>
-internal static class CrdtParts
+public static class CrdtParts
 {
     private static readonly MemberInfo SetDots = AkkaInternals.SetDots.In<ORSet<string>>();
     private static readonly MemberInfo SetVersion = AkkaInternals.SetVersion.In<ORSet<string>>();

@@ -4,7 +4,7 @@ using Akka.DistributedData;
 namespace ActorLab.Cluster.Crdt;
 
 /// <summary>How many bytes of a message replicated data take, at most: their texts, and a little for each.</summary>
-internal static class DataWeight
+public static class DataWeight
 {
     /// <summary>
     /// What has more may not fit into a frame of remoting, which holds 4.3 MB, and then reaches no node that starts again.
@@ -33,4 +33,4 @@ internal static class DataWeight
 }
 
 /// <summary>An update would make data outgrow a message.</summary>
-internal sealed class DataFull(string sentence) : Exception(sentence);
+public sealed class DataFull(string sentence) : Exception(sentence);

@@ -25,7 +25,6 @@ namespace ActorLab.Cluster;
 /// <param name="Gates">Whether messages and timers wait for a word of the controller.</param>
 /// <param name="GateMessages">Most messages that wait at the gate of one role; more are lost.</param>
 /// <param name="BatchScheduling">See <see cref="Cluster.BatchScheduling"/>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeLimits(
     int BatchTurns,
     int BatchBytes,

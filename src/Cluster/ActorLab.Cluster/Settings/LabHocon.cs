@@ -8,7 +8,6 @@ using Akka.DistributedData;
 namespace ActorLab.Cluster;
 
 /// <summary>The lab's HOCON: files beside the program, then overrides.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LabHocon
 {
     private static string Folder => Path.Combine(AppContext.BaseDirectory, "hocon");

@@ -5,7 +5,6 @@ using Akka.Configuration;
 namespace ActorLab.Cluster;
 
 /// <summary>What a lab has to decide before its nodes start if it is to run sharded entities.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ShardingSetup
 {
     public const string Setting = "actorlab.sharding.enabled";
@@ -22,7 +21,7 @@ public static class ShardingSetup
     };
 
     /// <summary>Whether Akka's split-brain resolver is active, as it is with sharding unless a setting says otherwise.</summary>
-    internal static bool HasResolver(Config hocon) =>
+    public static bool HasResolver(Config hocon) =>
         hocon.GetString("akka.cluster.downing-provider-class", "")?.Contains("SplitBrainResolver", StringComparison.Ordinal) == true;
 
     /// <summary>The lab's defaults with the resolver switched on, and with sharding's serializers, which other labs need not load.</summary>

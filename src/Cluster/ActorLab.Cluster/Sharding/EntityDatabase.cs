@@ -8,7 +8,7 @@ namespace ActorLab.Cluster;
 /// Where all nodes of a lab keep their entities: one SQLite file beside the nodes' folders, or one PostgreSQL schema. Only
 /// <see cref="Check"/> creates it, so that a journal that was lost is never taken for a new one.
 /// </summary>
-internal abstract class EntityDatabase
+public abstract class EntityDatabase
 {
     private const string Advice = "Without a copy, start over with lab up --fresh, which deletes the data of all nodes.";
 

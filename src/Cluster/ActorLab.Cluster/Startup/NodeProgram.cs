@@ -14,7 +14,6 @@ namespace ActorLab.Cluster;
 /// with no shell in between. The signal is SIGKILL, which also ends a stopped (paused) node. Everywhere a timer checks
 /// that <see cref="NodeConfig.ParentPid"/> still runs. A node writes to standard output: read it, or send it to a file.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class NodeProgram
 {
     /// <summary>The exit code of a node that refused to start: its configuration or its data folder is at fault.</summary>

@@ -9,7 +9,6 @@ namespace ActorLab.Cluster;
 /// While the node is busy fewer are kept: what lives for some tenths of a second is what makes collections of garbage slow, and
 /// nobody reads ten thousand events of one second.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TraceRing
 {
     private const int MaxText = 2_000;

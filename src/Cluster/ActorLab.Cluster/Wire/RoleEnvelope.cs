@@ -25,7 +25,6 @@ internal sealed record RoleEnvelope(
 internal sealed record BadFrame(string Reason);
 
 /// <summary>Numbers envelopes so that no two of one sender are the same, and people can read them.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class EnvelopeNumber
 {
     /// <summary>More envelopes than a role sends between two boots.</summary>

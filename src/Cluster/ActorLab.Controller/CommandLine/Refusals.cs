@@ -2,12 +2,13 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Says why a command line was refused, and names what the user probably meant.</summary>
-internal static class Refusals
+public static class Refusals
 {
     private const string ThroughConsole = "Commands for a running lab go through its console, such as lab pbm raft status or lab pbm node kill n1.";
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Gives the newest version of a plan to every node that runs. A node that does not take it now (it is paused, or about to

@@ -2,13 +2,12 @@ using System.Globalization;
 using ActorLab.Core;
 using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>One edit of the fault plan.</summary>
 /// <param name="At">When it was asked.</param>
 /// <param name="What">As the user asked it, such as <c>split n1,n2|n3,n4,n5</c>.</param>
 /// <param name="Plan">The plan since then.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FaultEdit(DateTimeOffset At, string What, FaultPlan Plan)
 {
     /// <summary>When it was asked, by the clock of the traces.</summary>
@@ -22,7 +21,6 @@ public sealed record FaultEdit(DateTimeOffset At, string What, FaultPlan Plan)
 /// <param name="Links">These carry nothing for a period, then all for a period, and so on.</param>
 /// <param name="Still">These carry nothing all the time.</param>
 /// <param name="Period">At least <see cref="FaultPlans.ShortestPeriod"/>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Flapping(Set<Link> Links, Set<Link> Still, TimeSpan Period)
 {
     /// <summary>Some of the links, other ones each time, without end; null where all of them come and go together.</summary>
@@ -44,7 +42,6 @@ public sealed record Flapping(Set<Link> Links, Set<Link> Still, TimeSpan Period)
 }
 
 /// <summary>Holds the fault plan of the lab and fans it out; a node that starts reads it before its remoting starts.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FaultPlans : IDisposable
 {
     /// <summary>What a plan takes to reach all nodes must not be seen in the period.</summary>
@@ -90,7 +87,7 @@ public sealed class FaultPlans : IDisposable
     public Flapping? Flapping => Volatile.Read(ref _flapping);
 
     /// <inheritdoc cref="NetworkFaultCommands.Editing"/>
-    internal Lock Editing { get; } = new();
+    public Lock Editing { get; } = new();
 
     /// <summary>Puts other cuts in force, which stay, and gives the plan to every node that runs.</summary>
     /// <returns>The new plan, and the nodes that run and did not confirm it.</returns>
@@ -124,7 +121,7 @@ public sealed class FaultPlans : IDisposable
 
     /// <summary>Applies and records actions on links, journals and clocks, which are chosen from the plan in force.</summary>
     /// <inheritdoc cref="Cut" path="/returns"/>
-    internal Task<(FaultPlan Plan, IReadOnlyList<string> Missing)> Apply(
+    public Task<(FaultPlan Plan, IReadOnlyList<string> Missing)> Apply(
         string what, Func<FaultPlan, FaultAction[]> choose, CancellationToken stopped) =>
         Change(what, plan => choose(plan).Aggregate(plan, Apply), stopped);
 

@@ -1,14 +1,14 @@
 using System.Diagnostics;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Serilog;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A fault of a plan that is played.</summary>
 /// <param name="At">When it strikes, from the start of the plan.</param>
 /// <param name="Action">What it does.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PlayedFault(TimeSpan At, FaultAction Action)
 {
     /// <summary>When it has struck; null before.</summary>
@@ -22,7 +22,6 @@ public sealed record PlayedFault(TimeSpan At, FaultAction Action)
 /// Plays a fault plan on a running lab: what is in force from the start, then the schedule, in real time. One at a time. What it
 /// put in force stays when the schedule is over, as in the simulator, until it is stopped.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FaultPlayer : IAsyncDisposable
 {
     private readonly IFaultTarget _target;

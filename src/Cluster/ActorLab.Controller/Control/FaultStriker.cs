@@ -1,12 +1,12 @@
 using System.Collections.Concurrent;
 using ActorLab.Console;
-using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Nodes that a fault plan can be played on. Unlike a command, a plan skips what does not apply, and is taken back.</summary>
-internal interface IFaultTarget
+public interface IFaultTarget
 {
     /// <summary>Starts, kills or pauses a node, cuts links, and so on.</summary>
     /// <exception cref="CommandFailed">A node does not obey.</exception>
@@ -17,7 +17,6 @@ internal interface IFaultTarget
 }
 
 /// <summary>Does to a running lab what a fault of a plan says, and remembers it, so that it can be taken back.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFaultTarget
 {
     private readonly ProcessFaults _host = new(supervisor, faults);
@@ -89,7 +88,7 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
     }
 
     /// <exception cref="BadInput">A fault of the plan has an <see cref="Obstacle"/>.</exception>
-    internal static void RequirePossible(FaultPlan plan, bool forgets = false)
+    public static void RequirePossible(FaultPlan plan, bool forgets = false)
     {
         foreach (var (_, action) in FaultSpans.ScheduleOf(plan))
         {
@@ -101,7 +100,7 @@ public sealed class FaultStriker(Supervisor supervisor, FaultPlans faults) : IFa
     }
 
     /// <inheritdoc cref="FaultsInForce.WithoutCrashAtWrite"/>
-    internal static Task Disarm(FaultPlans faults, NodeId node, CancellationToken stopped) =>
+    public static Task Disarm(FaultPlans faults, NodeId node, CancellationToken stopped) =>
         faults.Current.OfJournals.OfType<FaultAction.CrashAtWrite>().Any(crash => crash.Node == node)
             ? faults.Apply($"no crash of {node} at a write", _ => [new FaultAction.Disarm(node)], stopped)
             : Task.CompletedTask;

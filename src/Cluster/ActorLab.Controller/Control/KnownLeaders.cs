@@ -1,19 +1,19 @@
 using System.Collections.Concurrent;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>What can take a leader its followers, as it is at one moment. While it stays equal, who led still leads or knows who does.</summary>
 /// <param name="Faults">The version of the fault plan.</param>
 /// <param name="Scenarios">The version of what the nodes run.</param>
 /// <param name="Nodes">The processes, by node.</param>
-internal readonly record struct LabMark(long Faults, long Scenarios, Seq<(int Starts, NodeLife Life)> Nodes);
+public readonly record struct LabMark(long Faults, long Scenarios, Seq<(int Starts, NodeLife Life)> Nodes);
 
 /// <summary>
 /// Which node to ask for a scenario's operations: without it, each operation would begin with a question to every node. A node is
 /// known until the lab changes, or until it does not do what it is asked.
 /// </summary>
-internal sealed class KnownLeaders
+public sealed class KnownLeaders
 {
     private readonly ConcurrentDictionary<string, (string Node, LabMark Since)> _known = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, DateTimeOffset> _changeExpectedUntil = new(StringComparer.Ordinal);

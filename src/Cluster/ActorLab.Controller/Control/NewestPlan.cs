@@ -1,4 +1,4 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The plan that all nodes shall have. A node takes a plan only when its version is higher than that of its own.</summary>
 /// <param name="first">The one that they have from their start.</param>

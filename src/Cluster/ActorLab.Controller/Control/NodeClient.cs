@@ -9,10 +9,9 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A node's control port did not answer as it should; the sentence says why. Callers may go on with other nodes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeSilent(string sentence) : Exception(sentence)
 {
     /// <summary>Nobody listened at its port: what it was to be asked cannot have taken effect.</summary>
@@ -22,7 +21,6 @@ public sealed class NodeSilent(string sentence) : Exception(sentence)
 /// <summary>Talks to the control ports of the nodes.</summary>
 /// <param name="controlPort">Of a node, on loopback.</param>
 /// <param name="token">The lab's.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeClient(Func<string, int> controlPort, string token) : IDisposable
 {
     /// <summary>How long a node may take for a question about itself.</summary>
@@ -45,7 +43,7 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
     };
 
     /// <summary>How far the clock of a node's machine is ahead of this one's. Traces are given in this machine's time.</summary>
-    internal Func<string, TimeSpan> ClockOffset { get; set; } = _ => TimeSpan.Zero;
+    public Func<string, TimeSpan> ClockOffset { get; set; } = _ => TimeSpan.Zero;
 
     /// <summary>Whether a scenario's time was held at some moment of the last so long. Operations are then waited for beyond their limit.</summary>
     internal Func<TimeSpan, bool> WasTimeHeld { get; set; } = _ => false;
@@ -112,7 +110,7 @@ public sealed class NodeClient(Func<string, int> controlPort, string token) : ID
         Change(node, HttpMethod.Post, $"cluster/found?incarnation={incarnation}", new { }, stopped);
 
     /// <summary>Lets a node that is in no cluster join that of another node.</summary>
-    internal Task Join(string asked, string node, CancellationToken stopped) =>
+    public Task Join(string asked, string node, CancellationToken stopped) =>
         Change(asked, HttpMethod.Post, "cluster/join", new DownCall(node), stopped);
 
     /// <summary>Lets one node declare another one gone from the Akka cluster.</summary>

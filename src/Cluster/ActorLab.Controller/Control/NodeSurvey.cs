@@ -5,10 +5,10 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Asks the nodes of a lab how they are: which run, what their roles hold, which one leads.</summary>
-internal sealed class NodeSurvey(Supervisor supervisor, NodeClient nodes, ScenarioBoard board, FaultPlans faults)
+public sealed class NodeSurvey(Supervisor supervisor, NodeClient nodes, ScenarioBoard board, FaultPlans faults)
 {
     /// <summary>Where operations go.</summary>
     public KnownLeaders KnownLeaders { get; } = new();

@@ -1,11 +1,12 @@
 using System.Runtime.CompilerServices;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Reads the traces that nodes keep.</summary>
-internal static class NodeTraces
+public static class NodeTraces
 {
     public const int Page = 10_000;
 

@@ -1,17 +1,16 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Workbench;
 
 namespace ActorLab.Controller;
 
 /// <summary>Starts a node with the given call of the supervisor, and waits until it is ready.</summary>
 /// <returns>The words that follow its name in the answer.</returns>
-internal delegate Task<string> AwaitedStart(Action<string> progress, string node, Func<string, Task> start);
+public delegate Task<string> AwaitedStart(Action<string> progress, string node, Func<string, Task> start);
 
 /// <summary>Injects faults into real processes. The supervisor and the plans write them to <see cref="Supervisor.Record"/>.</summary>
-internal sealed class ProcessFaults(Supervisor supervisor, FaultPlans plans) : IClockHost
+public sealed class ProcessFaults(Supervisor supervisor, FaultPlans plans) : IClockHost
 {
     /// <summary>Null if a start is done as soon as there is a process.</summary>
     public AwaitedStart? AwaitedStart { get; init; }

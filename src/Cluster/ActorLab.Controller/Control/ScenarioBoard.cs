@@ -3,13 +3,12 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Akka.Configuration;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// What the nodes of a lab run: holds the plan and fans it out; a node that starts reads it from its configuration. The lab's
 /// folder remembers which disks it holds, so that no scenario goes on with those of another shape.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ScenarioBoard
 {
     private readonly NewestPlan<ScenarioPlans> _plan = new(ScenarioPlans.None, plans => plans.Version, (plans, version) => plans with { Version = version });
@@ -20,17 +19,12 @@ public sealed class ScenarioBoard
     private readonly Config _hocon;
     private readonly FanOut<ScenarioPlans> _fan;
 
+    /// <param name="catalogue">What the nodes can run.</param>
     /// <param name="folder">The lab's.</param>
     /// <param name="supervisor">Says which nodes there are, and which run.</param>
     /// <param name="hocon">Of the nodes.</param>
     /// <param name="apply">Gives a plan to a node, and says which version it has then.</param>
     public ScenarioBoard(
-        DataFolder folder, Supervisor supervisor, Config hocon, Func<string, ScenarioPlans, CancellationToken, Task<long>> apply)
-        : this(ProgramDefaults.Read<ScenarioCatalogue>("Catalogue"), folder, supervisor, hocon, apply)
-    {
-    }
-
-    internal ScenarioBoard(
         ScenarioCatalogue catalogue, DataFolder folder, Supervisor supervisor, Config hocon,
         Func<string, ScenarioPlans, CancellationToken, Task<long>> apply)
     {
@@ -70,7 +64,7 @@ public sealed class ScenarioBoard
     }
 
     /// <inheritdoc cref="RequireRunning"/>
-    internal ScenarioPlan PlanOf(string name)
+    public ScenarioPlan PlanOf(string name)
     {
         RequireRunning(name);
         return Current.Scenarios.FirstOrDefault(plan => plan.Name == name) ?? throw new CommandFailed($"{name} has just stopped.");
@@ -111,7 +105,7 @@ public sealed class ScenarioBoard
     }
 
     /// <summary>Lists what nodes without roles run anyway, so that it can be loaded and its time can be held. It cannot be built.</summary>
-    internal ScenarioPlan Announce(string name)
+    public ScenarioPlan Announce(string name)
     {
         lock (_plan.Gate)
         {
@@ -151,7 +145,7 @@ public sealed class ScenarioBoard
     }
 
     /// <summary>What a scenario is built from.</summary>
-    internal ScenarioRequest RequestOf(IReadOnlyDictionary<string, int> parameters) => new(_nodes, parameters, new HoconSettings(_hocon));
+    public ScenarioRequest RequestOf(IReadOnlyDictionary<string, int> parameters) => new(_nodes, parameters, new HoconSettings(_hocon));
 
     /// <summary>The nodes on which a running scenario has a role, whether they run or not.</summary>
     public IReadOnlyList<string> HostsOf(string name, string role)
@@ -179,7 +173,7 @@ public sealed class ScenarioBoard
         : string.Join(",", parameters.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => $"{pair.Key}={pair.Value}"));
 
     /// <exception cref="BadInput">There is no such scenario.</exception>
-    internal ScenarioEntry RequireKnown(string name)
+    public ScenarioEntry RequireKnown(string name)
     {
         try
         {
@@ -218,7 +212,7 @@ public sealed class ScenarioBoard
         try
         {
             var scenario = Catalogue.Find(name).For(RequestOf(parameters));
-            return DerivedCodec.WhyNot(scenario) is { } sentence ? throw new BadInput(sentence) : scenario;
+            return scenario.WhyNotEncodable() is { } sentence ? throw new BadInput(sentence) : scenario;
         }
         catch (Exception e) when (e is FormatException or NodeRefusal)
         {

@@ -2,7 +2,7 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using Akka.Configuration;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>What the lab does for scenarios with sharded entities.</summary>
 internal static class ShardedLab

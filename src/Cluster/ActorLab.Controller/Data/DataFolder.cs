@@ -3,15 +3,15 @@ using System.Text.RegularExpressions;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// The folder of one lab, locked while the lab runs: <c>lab.json</c>, <c>lab.log</c>, <c>traces/</c>, <c>output/</c> with
 /// what the nodes print, and a folder for each node. Only its user can look into it. The lock is the system's, so it ends with
 /// the process, however that ends.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial class DataFolder : IDisposable
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
@@ -136,7 +136,7 @@ public sealed partial class DataFolder : IDisposable
 
     public void Dispose() => _lock.Dispose();
 
-    internal static BadInput Unreadable(string folder, Exception why) =>
+    public static BadInput Unreadable(string folder, Exception why) =>
         new($"The folder {Path.GetFullPath(folder)} cannot be read ({why.Message}): name one of your own with --data.");
 
     private static void RequireLabs(string root)

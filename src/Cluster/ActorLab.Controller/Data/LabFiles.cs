@@ -2,10 +2,10 @@ using System.Text.RegularExpressions;
 using ActorLab.Cluster;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>What labs write into their data folder, by name: <c>--fresh</c> deletes that and nothing else.</summary>
-internal static partial class LabFiles
+public static partial class LabFiles
 {
     public const string Lock = Console.FolderLab.LockFile;
     public const string Log = "lab.log";

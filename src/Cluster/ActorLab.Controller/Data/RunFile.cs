@@ -2,11 +2,11 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>How far a lab is.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum LabState
 {
     Starting,
@@ -19,17 +19,15 @@ public enum LabState
 /// <param name="RemotingPort">Where the other nodes reach it.</param>
 /// <param name="ControlPort">Where the controller and HTTP clients reach it.</param>
 /// <param name="ClientPort">Where etcd's clients reach it; 0 where they are not served.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodePorts(string Name, int RemotingPort, int ControlPort, int ClientPort = 0);
 
 /// <summary>What the data of a folder was made for: nodes with other peers or another store must not go on with it.</summary>
 /// <param name="Nodes">How many nodes.</param>
 /// <param name="Store">Where they keep their disk: <c>sqlite</c>, <c>postgres</c>, <c>memory</c>, or <c>files</c> for a program.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LabShape(int Nodes, string Store)
 {
     /// <summary>The store of a user's program, which writes what it likes into a folder for each node.</summary>
-    internal const string Files = "files";
+    public const string Files = "files";
 
     internal bool IsOfProgram => Store == Files;
 
@@ -41,7 +39,6 @@ public sealed record LabShape(int Nodes, string Store)
 /// <c>lab.json</c> in a lab's data folder: it marks the folder as a lab's, and tells other programs where the lab listens.
 /// It stays when the lab stops.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunFile
 {
     public const string Name = FolderLab.RunFile;
@@ -92,7 +89,7 @@ public sealed record RunFile
     /// <summary>How many nodes <c>node add</c> has given an application, beyond those of <see cref="Shape"/>.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    internal int AddedNodes { get; init; }
+    public int AddedNodes { get; init; }
 
     /// <summary>The first file of a new lab.</summary>
     public static RunFile For(LabShape shape) => new() { Lab = Mark, Format = 2, LabId = Guid.NewGuid().ToString("n"), Shape = shape };

@@ -4,7 +4,7 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Serilog;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Watches the nodes that are not in the Akka cluster yet, and does what <see cref="Founding"/> decides.</summary>
 internal sealed class ClusterKeeper(

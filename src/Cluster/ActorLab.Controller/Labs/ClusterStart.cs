@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using Serilog;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The ways in which one start of a cluster differs from another.</summary>
-internal sealed record StartOptions
+public sealed record StartOptions
 {
     /// <summary>
     /// Whether to end as soon as a majority serves, for somebody waiting at a prompt. Scripts get the whole cluster, because their next

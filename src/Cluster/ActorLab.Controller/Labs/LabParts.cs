@@ -4,13 +4,13 @@ using ActorLab.Core;
 using Akka.Configuration;
 using Serilog;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Puts the parts of a lab together, and takes them down in order: for <c>lab up</c> and for temporary labs. Only the classes that
 /// assemble a lab have this object. Each part gets the few others that it needs.
 /// </summary>
-internal sealed class LabParts : IAsyncDisposable
+public sealed class LabParts : IAsyncDisposable
 {
     private const string LogTemplate = "{Timestamp:yyyy-MM-dd HH:mm:ss.fff zzz} {Level:u3} {Message:lj}{NewLine}{Exception}";
 

@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Where a living process stands towards the Akka cluster.</summary>
 internal enum Membership

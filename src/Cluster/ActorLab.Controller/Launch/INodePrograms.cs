@@ -2,10 +2,10 @@ using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A user's programs, which run on the nodes in the place of the lab's own. They answer on the same control ports.</summary>
-internal interface INodePrograms : IDisposable
+public interface INodePrograms : IDisposable
 {
     /// <summary>Whether they find their cluster by their own seed nodes, so that the lab must not found one.</summary>
     bool KeepsSeeds { get; }

@@ -1,13 +1,13 @@
 using ActorLab.Cluster;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Nodes that have only their standard input and output. The lab's process carries their messages, so it answers in their place what
 /// other nodes answer on their control ports.
 /// </summary>
-internal interface IPipedNodes : IAsyncDisposable
+public interface IPipedNodes : IAsyncDisposable
 {
     /// <summary>See <see cref="RemoteStart"/>.</summary>
     Task<INodeProcess> Start(string node, Action<int, long> ended);

@@ -1,7 +1,7 @@
 using ActorLab.Core;
 using Spectre.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>How far the start of a lab is.</summary>
 /// <param name="Wanted">How many nodes are started.</param>
@@ -10,7 +10,6 @@ namespace ActorLab.Lab;
 /// <param name="Running">Nodes whose roles all run.</param>
 /// <param name="Leader">Who leads what, such as <c>n3 of raft in term 2</c>; null while a leader is missing.</param>
 /// <param name="Heard">Directions of links that carry something: two nodes that call each other at once may miss each other.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LaunchProgress(int Wanted, int Answering, int Up, int Running, string? Leader, int Heard = 0)
 {
     public bool Done => Answering == Wanted && Up == Wanted && Running == Wanted && Leader is not null && Heard == Links;
@@ -34,7 +33,6 @@ public sealed record LaunchProgress(int Wanted, int Answering, int Up, int Runni
 }
 
 /// <summary>Shows the start of a lab and what happens to it later.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public interface ILaunchView
 {
     /// <summary>Shows progress while the work runs.</summary>
@@ -44,7 +42,6 @@ public interface ILaunchView
 }
 
 /// <summary>Plain lines: in a pipe, in a log, in the background.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PlainView(TextWriter to) : ILaunchView
 {
     public async Task Launching(Func<Action<LaunchProgress>, Task> work)
@@ -68,7 +65,6 @@ public sealed class PlainView(TextWriter to) : ILaunchView
 }
 
 /// <summary>A live table in a terminal, and coloured lines above the prompt later.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TerminalView(IAnsiConsole terminal) : ILaunchView
 {
     /// <summary>What stands at the left end of the line that a message interrupts; empty while there is no prompt.</summary>

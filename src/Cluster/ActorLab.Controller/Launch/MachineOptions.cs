@@ -1,4 +1,4 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>What <c>lab up</c> was asked to do with other machines.</summary>
 /// <param name="Listen">The address at which machines join.</param>
@@ -6,7 +6,7 @@ namespace ActorLab.Lab;
 /// <param name="Spread">Whether nodes run on them.</param>
 /// <param name="ConsoleOnly">Whether the console's machine gets no node.</param>
 /// <param name="Codes">A folder that gets the codes; null to print them.</param>
-internal sealed record MachineOptions(string Listen, int Expected, bool Spread, bool ConsoleOnly, string? Codes)
+public sealed record MachineOptions(string Listen, int Expected, bool Spread, bool ConsoleOnly, string? Codes)
 {
     public IEnumerable<string> ToArguments() => new[]
     {

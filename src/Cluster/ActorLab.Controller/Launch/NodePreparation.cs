@@ -5,10 +5,9 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Writes what a node reads at its start: its ports, its peers, and the plans of that moment.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodePreparation(DataFolder folder, UpOptions options, string tokenFile)
 {
     private readonly ConcurrentDictionary<string, int> _founders = new(StringComparer.Ordinal);
@@ -18,7 +17,7 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
     public IReadOnlyDictionary<string, NodePorts> Ports { get; private set; } = new Dictionary<string, NodePorts>();
 
     /// <summary>Where the nodes of a spread lab reach each other; null on one machine.</summary>
-    internal IReadOnlyDictionary<string, IPEndPoint>? Remoting { get; set; }
+    public IReadOnlyDictionary<string, IPEndPoint>? Remoting { get; set; }
 
     /// <summary>Gives each node its <see cref="NodeConfig.LastIncarnation"/>.</summary>
     internal Func<string, long> LastIncarnationOf { get; set; } = _ => 0;
@@ -27,7 +26,7 @@ public sealed class NodePreparation(DataFolder folder, UpOptions options, string
     public void TakePorts(IReadOnlyList<string> nodes)
     {
         // Akka's leader and the winner of a tie go by the lowest address. That is n1's in a simulation and in the browser too.
-        var free = ActorLab.Lab.Ports.Free(3 * nodes.Count).Order().ToList();
+        var free = ActorLab.Controller.Ports.Free(3 * nodes.Count).Order().ToList();
         Ports = nodes.Select((name, i) => new NodePorts(
                 name, Remoting?[name].Port ?? free[3 * i], free[(3 * i) + 1],
                 (options.Programs is null ? options.Etcd : 0) switch { null => 0, 0 => free[(3 * i) + 2], { } first => first + i }))

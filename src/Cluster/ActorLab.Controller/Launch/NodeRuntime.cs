@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Starts this program as a node.</summary>
 internal static class NodeRuntime

@@ -1,7 +1,6 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>What <c>lab up</c> was asked for.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record UpOptions
 {
     public const int DefaultPort = ActorLab.Console.PbmAddress.DefaultPort;
@@ -52,22 +51,22 @@ public sealed record UpOptions
     public string? Hocon { get; init; }
 
     /// <summary>Null for a lab on one machine.</summary>
-    internal MachineOptions? Machines { get; init; }
+    public MachineOptions? Machines { get; init; }
 
     /// <summary>Whether nodes have little to do and are soon killed, so that optimising their code would cost more than it saves.</summary>
-    internal bool HasBriefNodes { get; init; }
+    public bool HasBriefNodes { get; init; }
 
     /// <summary>Null where the nodes run the lab's own program.</summary>
-    internal INodePrograms? Programs { get; init; }
+    public INodePrograms? Programs { get; init; }
 
     /// <summary>Ports are set aside for this many nodes, so that more can be added; 0 for a lab that cannot grow.</summary>
-    internal int MayGrowTo { get; init; }
+    public int MayGrowTo { get; init; }
 
     /// <summary>Null unless the nodes run a user's program that speaks through its standard input and output.</summary>
-    internal IPipedNodes? Piped { get; init; }
+    public IPipedNodes? Piped { get; init; }
 
     /// <summary>The switches that name an application or a program and its nodes, until it is built; none for other labs.</summary>
-    internal IReadOnlyList<string> AppWords { get; init; } = [];
+    public IReadOnlyList<string> AppWords { get; init; } = [];
 
     /// <summary>The same as arguments, for the process in the background; the connection string goes another way.</summary>
     public IEnumerable<string> ToArguments()

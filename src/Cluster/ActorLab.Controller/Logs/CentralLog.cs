@@ -1,13 +1,14 @@
 using ActorLab.Cluster;
+using ActorLab.Workbench;
 using Serilog;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Collects the nodes' logs through their control ports, on demand. A node that does not answer is read from its files if they are
 /// on this machine. Otherwise the lab has what it collected earlier, which is why it polls such nodes all the time.
 /// </summary>
-internal sealed class CentralLog : IAsyncDisposable
+public sealed class CentralLog : IAsyncDisposable
 {
     public const int MaxLinesPerNode = LogSyntax.MaxLines;
 

@@ -1,12 +1,12 @@
 using ActorLab.Cluster;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Keeps causal order across rounds of reading. Nodes are read at slightly different moments, so a round can have an effect and miss
 /// its cause. The cause was written first, though, so the next round has it: each line is held back for one round.
 /// </summary>
-internal sealed class LogFollower
+public sealed class LogFollower
 {
     private List<LogLine> _held = [];
 

@@ -1,6 +1,6 @@
 using ActorLab.Cluster;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Merges the logs of nodes. Vector clocks put causes before their effects; timestamps only decide between concurrent lines.</summary>
 internal sealed class LogOrder

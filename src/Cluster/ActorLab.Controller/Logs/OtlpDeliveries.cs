@@ -2,10 +2,10 @@ using System.Net.Sockets;
 using ActorLab.Core;
 using Google.Protobuf;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Carries batches to the collector and to nowhere else, and counts them: the exporters keep their failures to themselves.</summary>
-internal sealed class OtlpDeliveries() : DelegatingHandler(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false, UseCookies = false })
+public sealed class OtlpDeliveries() : DelegatingHandler(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false, UseCookies = false })
 {
     private const int MaxAnswerBytes = 1 << 20;
 

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using ActorLab.Cluster;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Turns log lines into OpenTelemetry's logs and traces. A request is a trace, with a span for each role that noted it, from that role's
@@ -11,7 +11,7 @@ namespace ActorLab.Lab;
 /// </summary>
 /// <param name="endpoint">The collector's base URL, ending in a slash.</param>
 /// <param name="labId">Keeps the nodes and traces of different labs apart.</param>
-internal sealed class OtlpExport(Uri endpoint, string labId) : IDisposable
+public sealed class OtlpExport(Uri endpoint, string labId) : IDisposable
 {
     /// <summary>Nothing marks the end of a request, so its lines are gathered for this many rounds. Later ones join the same trace as new spans.</summary>
     private const int RoundsToGather = 4;

@@ -7,7 +7,7 @@ using OpenTelemetry.Logs;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>OpenTelemetry's exporters for one node, which collectors see as an instance of the service <c>actorlab</c>. Not thread-safe.</summary>
 internal sealed class OtlpNode : IDisposable

@@ -1,13 +1,13 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Remembers, outside the nodes' folders, which nodes have run. A node whose whole folder is gone then refuses to start, as it does
 /// when only its journal is missing, until every running scenario that has a disk on it has removed it.
 /// </summary>
-internal sealed class DiskWatch(DataFolder folder, ScenarioBoard board, NodeSurvey survey)
+public sealed class DiskWatch(DataFolder folder, ScenarioBoard board, NodeSurvey survey)
 {
     /// <summary>The fact in which a role lists the voters that it knows of, separated by spaces.</summary>
     private const string VotersFact = "voters";

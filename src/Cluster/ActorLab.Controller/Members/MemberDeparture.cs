@@ -2,13 +2,13 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// How a node goes from the Akka cluster. A node that has left, or hears that it was declared gone, ends its actor system, and its process
 /// with it: that is Akka's way, and its peers would not listen to it any more.
 /// </summary>
-internal sealed class MemberDeparture(Supervisor supervisor, NodeSurvey survey, NodeClient client)
+public sealed class MemberDeparture(Supervisor supervisor, NodeSurvey survey, NodeClient client)
 {
     private static readonly TimeSpan LeaveLimit = TimeSpan.FromSeconds(20);
 

@@ -2,10 +2,10 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Starts a node that runs Akka, and waits until it is ready.</summary>
-internal sealed class NodeStarter(
+public sealed class NodeStarter(
     Supervisor supervisor, NodeClient client, DataFolder folder, LabShape shape, DiskWatch disks, Func<NodeInfo, string> whyNotStarted)
 {
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(90);

@@ -4,10 +4,10 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <inheritdoc />
-internal sealed class LabNodes(NodeSurvey survey, NodeClient client, FaultPlans faults) : ILabNodes
+public sealed class LabNodes(NodeSurvey survey, NodeClient client, FaultPlans faults) : ILabNodes
 {
     public int Count => survey.Ids.Count;
 

@@ -3,10 +3,10 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Sends users' operations to the nodes, finds the leader for them, and explains why an answer is late.</summary>
-internal sealed class OperationSender(
+public sealed class OperationSender(
     Supervisor supervisor, NodeSurvey survey, NodeClient client, ScenarioBoard board, FaultPlans faults, OperationLog operationLog)
 {
     private static readonly TimeSpan ExplainAfter = TimeSpan.FromMilliseconds(500);

@@ -1,10 +1,10 @@
 using ActorLab.Cluster;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>An operation of a scenario, with the arguments that a user gave.</summary>
-internal sealed record UserOperation(ScenarioEntry Scenario, OperationKind Kind, Dictionary<string, string> Arguments)
+public sealed record UserOperation(ScenarioEntry Scenario, OperationKind Kind, Dictionary<string, string> Arguments)
 {
     public bool MayWrite { get; } = IsWrite(Scenario, Kind, Arguments);
 

@@ -1,16 +1,17 @@
 using System.CommandLine;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <param name="Port">The port on which to serve the playground.</param>
 /// <param name="Folder">A new or empty folder to write it to instead.</param>
-internal sealed record PlayRequest(int Port, string? Folder);
+public sealed record PlayRequest(int Port, string? Folder);
 
 /// <summary>The switches of <c>lab play</c>, which the program that makes the playground takes too.</summary>
-internal static class PlayCommand
+public static class PlayCommand
 {
     /// <summary>A browser keeps a reader's code by the address of the page, so the port is the same each time.</summary>
     private const int UsualPort = 9140;

@@ -8,12 +8,12 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.StaticFiles;
 using Microsoft.Extensions.Hosting;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// The playground's files by their paths, each made when it is first read. They hold no data and take no commands, so they need no token.
 /// </summary>
-internal sealed class StaticSite
+public sealed class StaticSite
 {
     private static readonly FileExtensionContentTypeProvider ContentTypes = new();
 

@@ -1,9 +1,10 @@
 using System.Runtime.InteropServices;
+using ActorLab.Cluster;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Makes files that the server's user owns, and that nobody else can read.</summary>
-internal static partial class PostgresFiles
+public static partial class PostgresFiles
 {
     /// <summary>Does nothing unless this process is root's, because the server otherwise runs as the same user.</summary>
     /// <exception cref="IOException">There is no such user.</exception>

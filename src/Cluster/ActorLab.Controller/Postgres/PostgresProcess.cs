@@ -1,12 +1,13 @@
 using System.Diagnostics;
 using System.Globalization;
+using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A running PostgreSQL server. Every server that the lab, a benchmark or a spec has of its own is one of these.</summary>
-internal sealed class PostgresProcess : IDisposable
+public sealed class PostgresProcess : IDisposable
 {
     /// <summary>Time for the server to end its backends if the lab is killed.</summary>
     private const int GraceSeconds = 2;

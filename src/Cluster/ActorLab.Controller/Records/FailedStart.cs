@@ -1,11 +1,12 @@
 using ActorLab.Console;
 using ActorLab.Core;
-using static ActorLab.Lab.ReportPart;
+using ActorLab.Workbench;
+using static ActorLab.Workbench.ReportPart;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The report of a run that never began, because its nodes did not come up or Ctrl-C came first.</summary>
-internal static class FailedStart
+public static class FailedStart
 {
     private const int MaxLines = 300;
     private const int MaxLetters = 1_000;

@@ -1,11 +1,13 @@
 using System.Xml;
 using System.Xml.Linq;
+using ActorLab.Checking;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Runs as the XML that CI servers read: a test case for each. An undecided run is an error, so that it is never green.</summary>
-internal static class JUnitFile
+public static class JUnitFile
 {
     public const string What = "The JUnit report";
 
@@ -23,8 +25,8 @@ internal static class JUnitFile
             "testsuite",
             new XAttribute("name", Text(suite)),
             new XAttribute("tests", cases.Count),
-            new XAttribute("failures", cases.Count(one => one.Verdict == RunVerdict.Broken)),
-            new XAttribute("errors", cases.Count(one => !one.IsSkipped && one.Verdict is not (RunVerdict.Holds or RunVerdict.Broken))),
+            new XAttribute("failures", cases.Count(one => one.Verdict == VerdictKind.Violated)),
+            new XAttribute("errors", cases.Count(one => !one.IsSkipped && one.Verdict is not (VerdictKind.Holds or VerdictKind.Violated))),
             cases.Any(one => one.IsSkipped) ? new XAttribute("skipped", cases.Count(one => one.IsSkipped)) : null,
             new XAttribute("time", Math.Round(cases.Sum(one => one.Seconds), 3)),
             cases.Select(CaseOf))));
@@ -38,9 +40,9 @@ internal static class JUnitFile
             new XAttribute("name", Text(one.Name)),
             new XAttribute("time", one.Seconds),
             one.IsSkipped ? new XElement("skipped", new XAttribute("message", Text(one.Sentence)), details)
-                : one.Verdict == RunVerdict.Holds ? new XElement("system-out", $"{Text(one.Sentence)}\n{details}")
+                : one.Verdict == VerdictKind.Holds ? new XElement("system-out", $"{Text(one.Sentence)}\n{details}")
                 : new XElement(
-                    one.Verdict == RunVerdict.Broken ? "failure" : "error",
+                    one.Verdict == VerdictKind.Violated ? "failure" : "error",
                     new XAttribute("type", Text(one.Failure ?? "undecided")),
                     new XAttribute("message", Text(one.Sentence)),
                     details));
@@ -53,8 +55,8 @@ internal static class JUnitFile
 }
 
 /// <summary>One test case. Its failure is the name of what broke, and its details are lines.</summary>
-internal sealed record JUnitCase(
-    string Class, string Name, double Seconds, RunVerdict Verdict, string? Failure, string Sentence, IReadOnlyList<string> Details)
+public sealed record JUnitCase(
+    string Class, string Name, double Seconds, VerdictKind Verdict, string? Failure, string Sentence, IReadOnlyList<string> Details)
 {
     /// <summary>Whether its verdict does not count.</summary>
     public bool IsSkipped { get; init; }

@@ -1,9 +1,11 @@
+using ActorLab.Checking;
 using ActorLab.Cluster;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The nodes' logs in the folder of an undecided run. They are often the only clue, and a temporary lab deletes its own.</summary>
-internal sealed class KeptLogs(Supervisor supervisor, DataFolder data, CentralLog logs)
+public sealed class KeptLogs(Supervisor supervisor, DataFolder data, CentralLog logs)
 {
     public const string Name = "node-logs";
 
@@ -22,7 +24,7 @@ internal sealed class KeptLogs(Supervisor supervisor, DataFolder data, CentralLo
         }
         finally
         {
-            if (result is null or { Verdict: RunVerdict.Undecided })
+            if (result is null or { Verdict: VerdictKind.Undecided })
             {
                 await Keep(folder).ConfigureAwait(false);
             }

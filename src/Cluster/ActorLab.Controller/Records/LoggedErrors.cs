@@ -1,10 +1,11 @@
 using System.Text.RegularExpressions;
 using ActorLab.Cluster;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Finds the line of the nodes' logs that most likely explains an undecided run.</summary>
-internal static partial class LoggedErrors
+public static partial class LoggedErrors
 {
     private const int MaxLetters = 300;
 

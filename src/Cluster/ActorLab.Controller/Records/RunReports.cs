@@ -1,12 +1,13 @@
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>What a command says of its runs at its end, for programs: the same whether they were real or simulated.</summary>
 /// <param name="junit">The file for JUnit's XML; null for none.</param>
 /// <param name="json">Whether a line of JSON is printed for each run.</param>
-internal sealed class RunReports(string? junit, bool json)
+public sealed class RunReports(string? junit, bool json)
 {
     /// <summary>Finds out before the first run whether the runs and their report can be kept.</summary>
     public static RunReports Try(string root, string? junit, bool json)

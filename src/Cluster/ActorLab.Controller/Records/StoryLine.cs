@@ -1,10 +1,10 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>One line of a story. Its time is in microseconds of the run.</summary>
-internal sealed record StoryLine(long At, string Who, string What, StoryMark Mark);
+public sealed record StoryLine(long At, string Who, string What, StoryMark Mark);
 
 /// <summary>From the most telling to the least.</summary>
-internal enum StoryMark
+public enum StoryMark
 {
     /// <summary>The answer that is impossible.</summary>
     Culprit,

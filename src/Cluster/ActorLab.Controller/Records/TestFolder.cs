@@ -1,12 +1,14 @@
 using System.Globalization;
 using System.Text.Json;
+using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Where runs are kept: a folder for each test's name, and in it one for each run.</summary>
-internal static class TestFolder
+public static class TestFolder
 {
     public const string Usual = "lab-tests";
     public const string Page = "report.html";
@@ -62,7 +64,7 @@ internal static class TestFolder
     /// <returns>The record; with the reason in the place of its folder, if that cannot be written.</returns>
     public static TestRecord Keep(TestRecord record, FaultPlan plan, TestPage page)
     {
-        if (record is { Verdict: RunVerdict.Undecided, LastError: null })
+        if (record is { Verdict: VerdictKind.Undecided, LastError: null })
         {
             record = record with { LastError = page.FindLastError() };
         }

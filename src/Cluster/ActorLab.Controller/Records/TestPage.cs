@@ -2,16 +2,17 @@ using System.Text.Json.Nodes;
 using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Core;
-using static ActorLab.Lab.ReportPart;
+using ActorLab.Workbench;
+using static ActorLab.Workbench.ReportPart;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The page of one run.</summary>
 /// <param name="Record">The summary of the run.</param>
 /// <param name="Result">Its history and findings.</param>
 /// <param name="Logs">The logs of all nodes. Lines from before the run are left out.</param>
 /// <param name="Picture">The turns around the failure; null if there are none.</param>
-internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyList<LogLine> Logs, Picture? Picture)
+public sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyList<LogLine> Logs, Picture? Picture)
 {
     private const int MaxFaults = 500;
     private const int MaxLogLines = 300;
@@ -30,7 +31,7 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
     public ReportPart Opening { get; init; } = Empty;
 
     /// <summary>The report of an application's failure opens with its story and its diagram.</summary>
-    private bool IsStoryFirst => Record is { Application: not null, Verdict: RunVerdict.Broken };
+    private bool IsStoryFirst => Record is { Application: not null, Verdict: VerdictKind.Violated };
 
     private ReportPart Summary => Section(
         "",
@@ -51,9 +52,9 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
         Story.Count > 0 ? Section("The messages that led to it, and what the nodes logged", StoryOf(Story)) : Empty,
         Result.Failure is { } failure ? Around(failure) : Empty,
         IsStoryFirst ? Summary : Diagram,
-        Section("Judges",
+        Section("Checks",
             Table(new Output.Table(
-                ["judge", "verdict", "reads", "why"], [.. Result.Findings.OrderByDescending(one => one.Verdict).Select(RowOf)]))),
+                ["check", "verdict", "reads", "why"], [.. Result.Findings.OrderByDescending(one => one.Verdict).Select(RowOf)]))),
         Record.Recovery.Count == 0 ? Empty : Section("Recovery", Table(new Output.Table(
             ["node", "served after the faults ended"],
             [.. Record.Recovery.Select(
@@ -156,7 +157,7 @@ internal sealed record TestPage(TestRecord Record, RunResult Result, IReadOnlyLi
     private ReportPart Around(RunFinding failure)
     {
         const string title = "The operations around the failure";
-        var judged = Result.Findings.FirstOrDefault(one => one is { Verdict: RunVerdict.Broken, Evidence: not null });
+        var judged = Result.Findings.FirstOrDefault(one => one is { Verdict: VerdictKind.Violated, Evidence: not null });
         if (judged is not null)
         {
             return Section(

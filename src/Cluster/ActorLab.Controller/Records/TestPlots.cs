@@ -1,6 +1,7 @@
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Throughput and latency over the time of a run, with a band for each fault that bit.</summary>
 internal static class TestPlots

@@ -1,23 +1,29 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>How a run went: what <c>--json</c> prints, and what its folder keeps beside the plan and the history.</summary>
 /// <param name="Name">What was tested.</param>
 /// <param name="Seed">The seed that decided its faults and operations.</param>
 /// <param name="Command">The command that runs it again.</param>
-/// <param name="Verdict">Never <see cref="RunVerdict.NotReached"/>.</param>
+/// <param name="Verdict">Never <see cref="VerdictKind.NotJudged"/>.</param>
 /// <param name="Sentence">The verdict's reason.</param>
-internal sealed record TestRecord(string Name, long Seed, string Command, RunVerdict Verdict, string Sentence)
+public sealed record TestRecord(string Name, long Seed, string Command, VerdictKind Verdict, string Sentence)
 {
     /// <summary>The judge or property that broke first; null if none did.</summary>
     public string? Failure { get; init; }
 
     /// <summary>When it broke, counted from the start of the run; null if it was not at one moment.</summary>
     public double? FailedAtSeconds { get; init; }
+
+    /// <summary>The key that the failure is about; null if it is about none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? FailedKey { get; init; }
 
     public DateTimeOffset Began { get; init; }
 
@@ -73,12 +79,13 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
 
     /// <summary>For a run that could not be made, so that it is undecided and not simply missing.</summary>
     public static TestRecord NotMade(string name, long seed, string command, string why) =>
-        new(name, seed, command, RunVerdict.Undecided, why) { Operations = new(0, 0, 0, 0, 0, 0) };
+        new(name, seed, command, VerdictKind.Undecided, why) { Operations = new(0, 0, 0, 0, 0, 0) };
 
     public static TestRecord Of(TestRequest request, string promise, int nodes, RunResult result) =>
         new(request.Name, request.Seed, request.Command(), result.Verdict, result.Sentence)
         {
             Failure = result.Failure?.Name,
+            FailedKey = result.Failure?.Key,
             FailedAtSeconds = result.Failure?.At is { } at ? SecondsOf(at) : null,
             Began = DateTimeOffset.UnixEpoch.AddMicroseconds(result.Began),
             Seconds = SecondsOf(result.Ended),
@@ -109,7 +116,7 @@ internal sealed record TestRecord(string Name, long Seed, string Command, RunVer
 }
 
 /// <summary>Latencies are those of the operations that succeeded.</summary>
-internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, double PerSecond, double MedianMillis, double P99Millis)
+public sealed record OperationFigures(int Succeeded, int Failed, int Unknown, double PerSecond, double MedianMillis, double P99Millis)
 {
     /// <summary>Those that succeeded before the faults ended. If they are few, the verdict says little about the faults.</summary>
     public int SucceededUnderFaults { get; init; }
@@ -127,9 +134,10 @@ internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, 
     {
         var micros = result.Requests.Operations.Where(one => one.Outcome == Outcome.Ok)
             .Select(one => one.CompletedAt!.Value - one.InvokedAt).Order().ToList();
+        var lastAnswerAt = result.Requests.Operations.Max(one => one.CompletedAt) ?? 0;
         return new(
             micros.Count, result.Count(Outcome.Failed), result.Count(Outcome.Unknown),
-            Math.Round(micros.Count * 1e6 / Math.Max(1, result.Ended), 1),
+            Math.Round(micros.Count * 1e6 / Math.Max(1, lastAnswerAt), 1),
             Millis(micros, 0.5), Millis(micros, 0.99))
         {
             SucceededUnderFaults = result.Requests.Operations.Count(one => one.Outcome == Outcome.Ok && one.CompletedAt <= result.HealedAt),
@@ -145,21 +153,21 @@ internal sealed record OperationFigures(int Succeeded, int Failed, int Unknown, 
 }
 
 /// <summary>A <see cref="Bite"/>, with its times in seconds.</summary>
-internal sealed record FaultRow(double From, double To, string Kind, string Fault, string Effect, bool DidBite)
+public sealed record FaultRow(double From, double To, string Kind, string Fault, string Effect, bool DidBite)
 {
     /// <summary>The opposite of <see cref="Bite.DidStrike"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Missed { get; init; }
 }
 
-internal sealed record ShorterRun(int Faults, string Folder);
+public sealed record ShorterRun(int Faults, string Folder);
 
-internal sealed record JudgeRow(string Name, Basis Basis, RunVerdict Verdict, string Sentence);
+public sealed record JudgeRow(string Name, Basis Basis, VerdictKind Verdict, string Sentence);
 
 /// <summary>
 /// What the lab changed in an application, what it warned of, and what the application's resolver decided during the run.
 /// </summary>
-internal sealed record AppRecord(
+public sealed record AppRecord(
     IReadOnlyDictionary<string, string> Overrides, IReadOnlyList<string> Warnings, IReadOnlyList<string> Decisions)
 {
     /// <summary>What went wrong because of a known gap of Akka's, a sentence each. These are not part of the verdict.</summary>
@@ -175,7 +183,7 @@ internal sealed record AppRecord(
 /// <param name="Lost">Those of them that had no answer.</param>
 /// <param name="SlowestKey">The key that was away for longest; null if none could be read.</param>
 /// <param name="AwaySeconds">The time from a read of that key to its next answer.</param>
-internal sealed record DeploymentFigures(int Requests, int Lost, string? SlowestKey, double AwaySeconds)
+public sealed record DeploymentFigures(int Requests, int Lost, string? SlowestKey, double AwaySeconds)
 {
     public override string ToString() => $"{Lost:N0} of {Counted.Of(Requests, "request")} lost"
         + (SlowestKey is null ? "" : $"; the slowest key, {SlowestKey}, was away for {AwaySeconds:0.0} s");
@@ -185,7 +193,7 @@ internal sealed record DeploymentFigures(int Requests, int Lost, string? Slowest
 /// <param name="Router">What it cost, in words.</param>
 /// <param name="Warnings">What was wrong, and is no verdict.</param>
 /// <param name="Story">The last of what led to the failure, a line each.</param>
-internal sealed record ProgramRecord(string Messages, string Router, IReadOnlyList<string> Warnings, IReadOnlyList<string> Story)
+public sealed record ProgramRecord(string Messages, string Router, IReadOnlyList<string> Warnings, IReadOnlyList<string> Story)
 {
     /// <summary>Whether messages were handed over so late that the latencies say little about the program.</summary>
     public bool WasLate { get; init; }
@@ -203,7 +211,7 @@ internal sealed record ProgramRecord(string Messages, string Router, IReadOnlyLi
 /// <param name="Steps">How many the run took.</param>
 /// <param name="VirtualSeconds">With the start of the nodes and the last reads.</param>
 /// <param name="CpuSeconds">The processor time that the worker process used for it.</param>
-internal sealed record SimulationRecord(long Steps, double VirtualSeconds, double CpuSeconds)
+public sealed record SimulationRecord(long Steps, double VirtualSeconds, double CpuSeconds)
 {
     /// <summary>How its steps were chosen.</summary>
     public string Strategy { get; init; } = "uniform";

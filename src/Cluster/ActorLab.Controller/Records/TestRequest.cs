@@ -1,11 +1,12 @@
 using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>An application or a program, as a command line names it.</summary>
-internal interface IUserCode
+public interface IUserCode
 {
     /// <summary>Puts its own switches and arguments around the other switches of a command.</summary>
     IEnumerable<string> Around(IEnumerable<string> others);
@@ -16,7 +17,7 @@ internal interface IUserCode
 /// <param name="Values">Its parameters, as they were written.</param>
 /// <param name="Seed">Decides faults and operations.</param>
 /// <param name="Time">How long the faults go on.</param>
-internal sealed record TestRequest(string Name, IReadOnlyDictionary<string, string> Values, long Seed, TimeSpan Time)
+public sealed record TestRequest(string Name, IReadOnlyDictionary<string, string> Values, long Seed, TimeSpan Time)
 {
     public string? Faults { get; init; }
 

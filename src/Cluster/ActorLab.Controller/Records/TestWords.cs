@@ -1,12 +1,14 @@
+using ActorLab.Checking;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The parts of a run's record in words, for the terminal and for its page.</summary>
-internal static class TestWords
+public static class TestWords
 {
-    public static Cell WordOf(RunVerdict verdict) =>
-        verdict == RunVerdict.NotReached ? Cell.Dim("not judged") : new Cell(verdict.ToWord(), verdict.ToTone());
+    public static Cell WordOf(VerdictKind verdict) =>
+        verdict == VerdictKind.NotJudged ? Cell.Dim("not judged") : new Cell(verdict.ToWord(), verdict.ToTone());
 
     public static string OperationsOf(TestRecord record) => record.Operations switch
     {

@@ -1,8 +1,9 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A fault, and what it was seen to do.</summary>
 /// <param name="From">When it struck, in microseconds of the run.</param>
@@ -11,7 +12,7 @@ namespace ActorLab.Lab;
 /// <param name="Fault">In words.</param>
 /// <param name="Effect">What it did, as a clause.</param>
 /// <param name="DidBite">False if nothing was seen to come of it.</param>
-internal sealed record Bite(long From, long To, string Kind, string Fault, string Effect, bool DidBite)
+public sealed record Bite(long From, long To, string Kind, string Fault, string Effect, bool DidBite)
 {
     /// <summary>False if it failed, or stopped no process. A fault of a link or a journal has struck even if nobody used that.</summary>
     public bool DidStrike { get; init; } = true;

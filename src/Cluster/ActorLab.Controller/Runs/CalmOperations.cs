@@ -1,12 +1,12 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Picks the operations whose outcome no fault explains. A fault outlasts its repair, because a process has to start or a leader has to be
 /// elected. So it counts until every node has served again, or until the time for recovery is up.
 /// </summary>
-internal static class CalmOperations
+public static class CalmOperations
 {
     /// <summary>Rules for messages last the whole run, and explain nothing if they hit no message.</summary>
     public static IEnumerable<Bite> Disturbances(Seq<Bite> faults) => faults.Where(fault => fault.DidBite || fault.Kind != "messages");

@@ -1,14 +1,15 @@
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Draws the faults of a run beforehand, as a plan, for every host but the simulator of roles. The faults that the simulator has are
 /// drawn by its own nemesis, on idle nodes. So a seed gives the same plan on any machine, and the simulator can play that plan too.
 /// </summary>
-internal static class FaultPlanner
+public static class FaultPlanner
 {
     private const int MaxDraws = 100;
 

@@ -1,9 +1,9 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The live page of a temporary lab, with the judge behind it.</summary>
-internal interface ILivePage : IAsyncDisposable
+public interface ILivePage : IAsyncDisposable
 {
     /// <summary>Writes the figures so far of the experiment that the lab belongs to. Called for every frame, on another thread.</summary>
     Action<OutputWriter>? Figures { get; set; }

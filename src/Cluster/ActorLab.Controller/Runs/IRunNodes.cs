@@ -1,9 +1,10 @@
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>All that the runner knows of nodes, whatever they run.</summary>
-internal interface IRunNodes : IFaultTarget
+public interface IRunNodes : IFaultTarget
 {
     Set<NodeId> Ids { get; }
 
@@ -28,7 +29,7 @@ internal interface IRunNodes : IFaultTarget
 /// <param name="Running">Neither down nor paused.</param>
 /// <param name="Leader">Null if there is none, or the algorithm has none.</param>
 /// <param name="Hits">The messages struck so far, by the id of the link rule; those lost in cuts under <see cref="Cuts"/>.</param>
-internal sealed record NodeFacts(Set<NodeId> Running, NodeId? Leader, Map<string, long> Hits)
+public sealed record NodeFacts(Set<NodeId> Running, NodeId? Leader, Map<string, long> Hits)
 {
     public const string Cuts = "";
 

@@ -1,13 +1,13 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>An operation that is ready to be sent.</summary>
 /// <param name="Client">Where it goes.</param>
 /// <param name="Command">What the history says was asked.</param>
 /// <param name="Request">What the node gets.</param>
 /// <param name="Read">Makes sense of an answer whose status says that it was done.</param>
-internal sealed record Call(Address Client, object Command, NodeRequest Request, Func<NodeAnswer, CallEnd> Read)
+public sealed record Call(Address Client, object Command, NodeRequest Request, Func<NodeAnswer, CallEnd> Read)
 {
     /// <summary>For one of <see cref="IWorkload.First"/>: how long after the start it is sent.</summary>
     public TimeSpan After { get; init; }
@@ -20,14 +20,14 @@ internal sealed record Call(Address Client, object Command, NodeRequest Request,
 }
 
 /// <summary>How an operation ended: see <see cref="HistoryOperation"/>.</summary>
-internal sealed record CallEnd(Outcome Outcome, object? Reply, string Reason = "")
+public sealed record CallEnd(Outcome Outcome, object? Reply, string Reason = "")
 {
     /// <summary>Another request of the same operation, which then decides how it ends; null if this was the last.</summary>
     public Call? Then { get; init; }
 }
 
 /// <summary>What the clients of a run ask for.</summary>
-internal interface IWorkload
+public interface IWorkload
 {
     /// <summary>Where <see cref="Next"/> may go; empty if <see cref="First"/> is all.</summary>
     Seq<Address> Clients { get; }
@@ -45,7 +45,7 @@ internal interface IWorkload
     Seq<Call> First => [];
 
     /// <summary>Waits until the nodes have finished what the operations began. No operation is under way any more.</summary>
-    Task AwaitIdle(IRunNodes nodes, CancellationToken cancellationToken) => Task.CompletedTask;
+    Task AwaitIdle(IRunNodes nodes, TimeSpan recoversWithin, CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>Reads that are sent after recovery, again and again until all nodes give the same answers.</summary>
     /// <param name="isFinal">Whether they are sent for the last time, so that their answers count.</param>

@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Ends a run whose nodes have recovered and whose clients have stopped. The workload's last reads are repeated until all nodes agree or
@@ -16,12 +16,12 @@ internal sealed class LastReads(Run run, RunClients clients, Action<string> prog
     public async Task Send(CancellationToken cancellationToken)
     {
         progress("waiting for the work in flight to end");
-        await run.Workload.AwaitIdle(run.Nodes, cancellationToken).ConfigureAwait(false);
+        await run.Workload.AwaitIdle(run.Nodes, run.RecoversWithin, cancellationToken).ConfigureAwait(false);
         var deadline = clients.Now + (long)run.RecoversWithin.TotalMicroseconds;
         var isSettled = await Agree(cancellationToken).ConfigureAwait(false);
         while (!isSettled && clients.Now < deadline)
         {
-            progress("waiting for the replicas to agree");
+            progress("repeating the last reads and checks until the nodes agree");
             await Task.Delay(Between, cancellationToken).ConfigureAwait(false);
             isSettled = await Agree(cancellationToken).ConfigureAwait(false);
         }

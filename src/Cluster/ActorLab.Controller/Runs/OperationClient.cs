@@ -3,19 +3,19 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>What a client sends to a node.</summary>
 /// <param name="Path">Of the node's HTTP port, without the first slash.</param>
 /// <param name="Body">Sent as JSON; null for a request that only reads.</param>
 /// <param name="Limit">How long the node may work on it.</param>
-internal sealed record NodeRequest(string Path, object? Body, TimeSpan Limit);
+public sealed record NodeRequest(string Path, object? Body, TimeSpan Limit);
 
 /// <summary>What a node answered to an operation.</summary>
 /// <param name="Node">Which one.</param>
 /// <param name="Status">See <see cref="OperationAnswer"/>.</param>
 /// <param name="Body">Null where it was no JSON.</param>
-internal sealed record NodeAnswer(string Node, int Status, JsonNode? Body)
+public sealed record NodeAnswer(string Node, int Status, JsonNode? Body)
 {
     public const int Done = 200;
 
@@ -34,7 +34,7 @@ internal sealed record NodeAnswer(string Node, int Status, JsonNode? Body)
 }
 
 /// <summary>How console, tests, benchmarks and experiments put an operation to a node.</summary>
-internal static class OperationClient
+public static class OperationClient
 {
     /// <summary>What a node gets beyond an operation's limit, so that its own answer comes first.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(2);

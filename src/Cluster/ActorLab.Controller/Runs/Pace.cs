@@ -1,11 +1,11 @@
 using System.Diagnostics;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Clients that each have one operation under way, and together begin no more than so many a second.</summary>
 /// <param name="Clients">How many.</param>
 /// <param name="Rate">Operations a second; infinite for as fast as the answers come.</param>
-internal sealed record Pace(int Clients, double Rate = double.PositiveInfinity)
+public sealed record Pace(int Clients, double Rate = double.PositiveInfinity)
 {
     /// <summary>Timers are late, so clients may catch up by this much. A longer stall is not made up for with a burst.</summary>
     private static readonly long MaxBacklog = Stopwatch.Frequency / 20;

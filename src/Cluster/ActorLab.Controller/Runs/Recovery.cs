@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
+using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// How the nodes came back after the faults. How long a process takes to start says more about the machine than about the algorithm, so
@@ -11,7 +13,7 @@ namespace ActorLab.Lab;
 /// <param name="Served">When each node first served; null if it did not in time.</param>
 /// <param name="AllUp">When the last process answered; null if one never did.</param>
 /// <param name="Limit">See <see cref="Run.RecoversWithin"/>.</param>
-internal sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? AllUp, TimeSpan Limit)
+public sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? AllUp, TimeSpan Limit)
 {
     public const string Name = LiveVerdict.RecoveryName;
 
@@ -77,25 +79,25 @@ internal sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? Al
         var late = Served.Where(one => one.After is null).Select(one => one.Node).ToList();
         if (late.Count == 0)
         {
-            return Finding(RunVerdict.Holds, $"Every node served within {Served.Max(one => one.After) / 1e6:0.0} s of the end of the faults. "
+            return Finding(VerdictKind.Holds, $"Every node served within {Served.Max(one => one.After) / 1e6:0.0} s of the end of the faults. "
                 + $"The limit is {Durations.Format(Limit)} from when all processes are up.");
         }
 
         if (AllUp is null)
         {
-            return Finding(RunVerdict.Undecided, $"Not all processes were up {Durations.Format(StartLimit)} after the faults ended: this machine may be too busy.");
+            return Finding(VerdictKind.Undecided, $"Not all processes were up {Durations.Format(StartLimit)} after the faults ended: this machine may be too busy.");
         }
 
         var last = history.Operations.LastOrDefault(one => one.Client.Node == late[0] && one.Reason is not ("" or RunClients.Abandoned));
         var reason = Reasons.FindOr(late[0], last?.Reason ?? "");
         var sentence = $"{string.Join(", ", late)} did not serve within {Durations.Format(Limit)}, though all was healed and all processes were up. {reason}".TrimEnd();
         var finding = !canAlwaysSucceed && last?.Outcome == Outcome.Failed
-            ? Finding(RunVerdict.Undecided, $"{sentence} That may be right, because the planned operations were repeated: give the family a Load.")
-            : Finding(history.Operations.Any(one => one.Outcome == Outcome.Ok) ? RunVerdict.Broken : RunVerdict.Undecided, sentence);
+            ? Finding(VerdictKind.Undecided, $"{sentence} That may be right, because the planned operations were repeated: give the family a Load.")
+            : Finding(history.Operations.Any(one => one.Outcome == Outcome.Ok) ? VerdictKind.Violated : VerdictKind.Undecided, sentence);
         return finding with { Example = last };
     }
 
-    private static RunFinding Finding(RunVerdict verdict, string sentence) => new(Name, Basis.Nodes, verdict, sentence);
+    private static RunFinding Finding(VerdictKind verdict, string sentence) => new(Name, Basis.Nodes, verdict, sentence);
 
     private static async Task StartAll(IRunNodes nodes, CancellationToken stopped)
     {

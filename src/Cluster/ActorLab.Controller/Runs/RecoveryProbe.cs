@@ -1,7 +1,8 @@
 using System.Collections.Concurrent;
+using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Finds out whether the nodes serve again after a <see cref="QuietEnd"/>. Its operations follow the final reads and stay out of the
@@ -52,7 +53,7 @@ internal sealed class RecoveryProbe(Run run, RunClients clients, long healedAt)
             await Task.Delay(Between, over).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
             // A process that has exited will not answer, and has its own finding.
-            if ((await run.Nodes.Judge(CancellationToken.None).ConfigureAwait(false)).Any(one => one.Verdict == RunVerdict.Broken))
+            if ((await run.Nodes.Judge(CancellationToken.None).ConfigureAwait(false)).Any(one => one.Verdict == VerdictKind.Violated))
             {
                 return;
             }

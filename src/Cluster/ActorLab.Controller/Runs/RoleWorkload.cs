@@ -3,12 +3,12 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The workload that an algorithm of pure roles declares for the simulator.</summary>
 /// <param name="scenario">The name under which the nodes run it.</param>
 /// <param name="load">Its operations.</param>
-internal sealed class RoleWorkload(string scenario, ScenarioLoad load) : IWorkload
+public sealed class RoleWorkload(string scenario, ScenarioLoad load) : IWorkload
 {
     private static readonly TimeSpan UsualLimit = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MinLimit = TimeSpan.FromMilliseconds(10);

@@ -1,9 +1,11 @@
+using ActorLab.Checking;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Nodes, a workload, faults and judges: all that <see cref="Runner"/> needs.</summary>
-internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults, Seq<JudgeOfRun> Judges)
+public sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults, Seq<JudgeOfRun> Judges)
 {
     /// <summary>Decides the operations.</summary>
     public required long Seed { get; init; }
@@ -45,7 +47,7 @@ internal sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults
 /// <param name="Drain">How long operations that are under way may still take.</param>
 /// <param name="Settle">The time between the recovery and the last reads.</param>
 /// <param name="ReadLast">Sends the last reads, with the function that it is given; null if there are none.</param>
-internal sealed record QuietEnd(
+public sealed record QuietEnd(
     TimeSpan Drain, TimeSpan Settle, Func<Func<Call, Task<HistoryOperation>>, CancellationToken, Task>? ReadLast)
 {
     /// <summary>Whether a <see cref="RecoveryProbe"/> follows. Without one, a node has recovered as soon as its process is ready.</summary>
@@ -59,7 +61,7 @@ internal sealed record QuietEnd(
 /// <param name="HealedAt">When the faults ended.</param>
 /// <param name="Recovery">Null for a run that ended early.</param>
 /// <param name="Findings">Of all judges.</param>
-internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, long HealedAt, Recovery? Recovery, Seq<RunFinding> Findings)
+public sealed record RunResult(long Began, History History, Seq<Bite> Faults, long HealedAt, Recovery? Recovery, Seq<RunFinding> Findings)
 {
     /// <summary>When the last operation or fault ended.</summary>
     public long Ended { get; } = History.Operations.Select(one => one.CompletedAt ?? one.InvokedAt).Append(HealedAt).Max();
@@ -79,13 +81,13 @@ internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, 
     public int Unanswered => Requests.Operations.Count(Silence.IsUnanswered);
 
     /// <summary>The earliest thing that broke. What the processes did is mostly a consequence, so it comes last.</summary>
-    public RunFinding? Failure => Findings.Where(one => one.Verdict == RunVerdict.Broken).MinBy(one => (one.Basis == Basis.Nodes, one.At ?? long.MaxValue));
+    public RunFinding? Failure => Findings.Where(one => one.Verdict == VerdictKind.Violated).MinBy(one => (one.Basis == Basis.Nodes, one.At ?? long.MaxValue));
 
-    public RunVerdict Verdict => Failure is not null ? RunVerdict.Broken : Doubt is not null ? RunVerdict.Undecided : RunVerdict.Holds;
+    public VerdictKind Verdict => Failure is not null ? VerdictKind.Violated : Doubt is not null ? VerdictKind.Undecided : VerdictKind.Holds;
 
     /// <summary>The verdict's reason.</summary>
     public string Sentence => Failure is { } failure ? $"{failure.Name}: {failure.Sentence}" : Doubt
-        ?? $"{string.Join(", ", Findings.Where(one => one.Verdict == RunVerdict.Holds).Select(one => one.Name))} held "
+        ?? $"{string.Join(", ", Findings.Where(one => one.Verdict == VerdictKind.Holds).Select(one => one.Name))} held "
         + (Requests.Operations.IsEmpty ? "over " : $"over {Counted.Of(Count(Outcome.Ok), "successful operation")} and ")
         + $"{Counted.Of(Faults.Count, "fault")}."
         + (Unanswered > 0 ? $" {Unanswered:N0} of {Counted.Of(Requests.Operations.Count, "operation")} had no answer." : "");
@@ -95,14 +97,14 @@ internal sealed record RunResult(long Began, History History, Seq<Bite> Faults, 
     {
         get
         {
-            var byClients = Findings.Any(one => one is { Basis: Basis.Clients, Verdict: RunVerdict.Holds });
+            var byClients = Findings.Any(one => one is { Basis: Basis.Clients, Verdict: VerdictKind.Holds });
             var hasSuccess = History.Operations.Any(one => one.Outcome == Outcome.Ok);
             return CutShort
-                ?? (!hasSuccess ? $"No operation succeeded, so there is nothing to judge. {CommonestReason}".TrimEnd() : null)
-                ?? (Findings.FirstOrDefault(one => one.Verdict == RunVerdict.Undecided && !(byClients && one.Basis == Basis.Turns)) is { } open
+                ?? (!hasSuccess ? $"No operation succeeded, so there is nothing to check. {CommonestReason}".TrimEnd() : null)
+                ?? (Findings.FirstOrDefault(one => one.Verdict == VerdictKind.Undecided && !(byClients && one.Basis == Basis.Turns)) is { } open
                     ? $"{open.Name}: {open.Sentence}"
-                    : Findings.Any(one => one is { Basis: not Basis.Nodes, Verdict: RunVerdict.Holds }) ? null
-                    : "The nodes recovered, but no judge or property had anything to judge.");
+                    : Findings.Any(one => one is { Basis: not Basis.Nodes, Verdict: VerdictKind.Holds }) ? null
+                    : "The nodes recovered, but there was nothing to check.");
         }
     }
 

@@ -2,13 +2,13 @@ using System.Collections.Concurrent;
 using ActorLab.Cluster;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Sends a workload's operations, and keeps their history. Safe for any thread.</summary>
 /// <param name="ask">See <see cref="IRunNodes.Ask"/>.</param>
 /// <param name="workload">What is asked for.</param>
 /// <param name="seed">With it, the nth operation of a client is the same in every run.</param>
-internal sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Task<NodeAnswer>> ask, IWorkload workload, long seed)
+public sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Task<NodeAnswer>> ask, IWorkload workload, long seed)
 {
     /// <summary>What the judges are known to manage in a gigabyte.</summary>
     public const int MaxOperations = 1_000_000;

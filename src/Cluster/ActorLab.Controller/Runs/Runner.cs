@@ -1,13 +1,15 @@
+using ActorLab.Checking;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Takes a run through its phases: workload and faults, healing, recovery, the last reads, the judges.</summary>
 /// <remarks>
 /// Faults are drawn in advance, so a plan repeats, can be cut down and can be simulated, but cannot aim at the leader. Client and node
 /// draw each operation from the same seed. So operations need no text form, and the client knows what it asked even if the node dies.
 /// </remarks>
-internal sealed class Runner
+public sealed class Runner
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
@@ -83,7 +85,7 @@ internal sealed class Runner
             await EndLoad(Drain).ConfigureAwait(false);
         }
 
-        _progress($"judging {Counted.Of(_clients.Requests, "operation")}");
+        _progress($"checking {Counted.Of(_clients.Requests, "operation")}");
         var history = _clients.ToHistory();
         var findings = await Judge(history, recovery, isWhole && recovery is not null, stopped).ConfigureAwait(false);
         var result = new RunResult(_clients.Began, history, _bites.Bites(history, _clients.Began), healedAt, recovery, findings)
@@ -94,12 +96,12 @@ internal sealed class Runner
         };
         result = result with { Calm = CalmOperations.Of(result, _run.RecoversWithin) };
         result = result with { Findings = _run.Excuse?.Invoke(result, _run.Judges, stopped) ?? findings };
-        if (result.Verdict == RunVerdict.Holds && await TryWrites(history, stopped).ConfigureAwait(false) is { IsEmpty: false } wrong)
+        if (result.Verdict == VerdictKind.Holds && await TryWrites(history, stopped).ConfigureAwait(false) is { IsEmpty: false } wrong)
         {
             return result.With(wrong);
         }
 
-        if (result.Verdict == RunVerdict.Holds && _run.Afterwards is { } trial)
+        if (result.Verdict == VerdictKind.Holds && _run.Afterwards is { } trial)
         {
             result = result.With([.. (await trial(stopped).ConfigureAwait(false)).Select(OnClientsClock)]);
         }
@@ -151,7 +153,7 @@ internal sealed class Runner
         {
             await Task.Delay(LookEvery, stopped).ConfigureAwait(false);
         }
-        while (!(await _run.Nodes.Judge(stopped).ConfigureAwait(false)).Any(finding => finding.Verdict == RunVerdict.Broken));
+        while (!(await _run.Nodes.Judge(stopped).ConfigureAwait(false)).Any(finding => finding.Verdict == VerdictKind.Violated));
     }
 
     private async Task Settle(QuietEnd quiet, CancellationToken stopped)
@@ -178,7 +180,7 @@ internal sealed class Runner
 
         var silent = await WriteProbe.Judge(_run, history, _clients.Began, stopped).ConfigureAwait(false);
         var ofNodes = await _run.Nodes.Judge(CancellationToken.None).ConfigureAwait(false);
-        Seq<RunFinding> broken = [.. ofNodes.Where(one => one.Verdict == RunVerdict.Broken).Select(OnClientsClock)];
+        Seq<RunFinding> broken = [.. ofNodes.Where(one => one.Verdict == VerdictKind.Violated).Select(OnClientsClock)];
         return silent is null ? broken : [.. broken, silent];
     }
 
@@ -199,7 +201,7 @@ internal sealed class Runner
         [
             .. byClients,
             .. (await own.ConfigureAwait(false))
-                .Where(one => !byClients.Any(other => other.Name == one.Name && (one.Verdict != RunVerdict.Broken || other.Verdict == RunVerdict.Broken)))
+                .Where(one => !byClients.Any(other => other.Name == one.Name && (one.Verdict != VerdictKind.Violated || other.Verdict == VerdictKind.Violated)))
                 .Select(OnClientsClock),
             .. recovery is null ? [] : Seq.Of(recovery.Judge(history, _run.Workload.CanAlwaysSucceed)),
         ];

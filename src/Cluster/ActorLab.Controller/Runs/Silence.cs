@@ -1,12 +1,14 @@
+using ActorLab.Checking;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Judges what did not happen in a run, for every kind of node. The other judges find nothing wrong with an operation that had no answer,
 /// or with a fault that did nothing.
 /// </summary>
-internal static class Silence
+public static class Silence
 {
     public const string MostAnswered = "Most Are Answered";
     public const string FaultsStrike = "Faults Strike";
@@ -15,7 +17,7 @@ internal static class Silence
     private const int MinUnansweredBetweenFaults = 10;
 
     public static readonly RunFinding NoFault = new(
-        FaultsStrike, Basis.Nodes, RunVerdict.Undecided,
+        FaultsStrike, Basis.Nodes, VerdictKind.Undecided,
         "No fault struck, or none had an effect, so none was tested: choose a longer time, more nodes or other faults.");
 
     /// <summary>A refusal is an answer, and an operation that the end of the run cut off may still have got one.</summary>
@@ -53,8 +55,8 @@ internal static class Silence
         }
 
         return new RunFinding(
-            MostAnswered, Basis.Nodes, RunVerdict.Undecided,
-            $"While no fault was in force, {unanswered:N0} of {Counted.Of(calm, "operation")} had no answer, so too little was judged.");
+            MostAnswered, Basis.Nodes, VerdictKind.Undecided,
+            $"While no fault was in force, {unanswered:N0} of {Counted.Of(calm, "operation")} had no answer, so too little was checked.");
     }
 
     /// <summary>The rule of <see cref="JudgeAnswers"/>.</summary>

@@ -4,16 +4,16 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Serilog.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Starts a temporary lab with its live page. The program gives this to commands below it, which know no page.</summary>
-internal delegate Task<TemporaryLab> StartLab(UpOptions options, Action<ScenarioBoard> prepare, CancellationToken stopped);
+public delegate Task<TemporaryLab> StartLab(UpOptions options, Action<ScenarioBoard> prepare, CancellationToken stopped);
 
 /// <summary>
 /// A lab for one run, measurement or replay: in a temporary folder, without a console, gone afterwards. Its log and those of its
 /// nodes can be read until it is disposed.
 /// </summary>
-internal sealed class TemporaryLab : IAsyncDisposable
+public sealed class TemporaryLab : IAsyncDisposable
 {
     private readonly CancellationTokenSource _ended = new();
     private readonly DataFolder _data;

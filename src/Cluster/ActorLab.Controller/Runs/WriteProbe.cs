@@ -1,7 +1,9 @@
+using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Finds out whether the nodes answer writes again: one that only answers reads has not recovered. The writes follow the final reads and
@@ -27,12 +29,13 @@ internal static class WriteProbe
 
         if (stopped.IsCancellationRequested)
         {
-            return new(Recovery.Name, Basis.Nodes, RunVerdict.Undecided, "The run was interrupted before every node had answered a write.");
+            return new(
+                Recovery.Name, Basis.Nodes, VerdictKind.Undecided, "The run was interrupted before every node had answered a write.");
         }
 
         var later = probes.Began - began;
         return new RunFinding(
-            Recovery.Name, Basis.Nodes, IsTimeout(first) ? RunVerdict.Broken : RunVerdict.Undecided,
+            Recovery.Name, Basis.Nodes, IsTimeout(first) ? VerdictKind.Violated : VerdictKind.Undecided,
             $"{string.Join(", ", silent.Select(one => one.Client.Node).Distinct())} answered reads, but took no write within "
             + $"{Durations.Format(run.RecoversWithin)}, though all was healed. {first.Reason}")
         {

@@ -1,13 +1,14 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <inheritdoc />
 /// <param name="algorithms">Those of the program.</param>
 /// <param name="catalogue">What nodes run of them. Not called for files other than recordings, which then load nothing of Akka.</param>
-internal sealed class RecordedScenarios(AlgorithmSet algorithms, Func<ScenarioCatalogue> catalogue) : IRecordedScenarios
+public sealed class RecordedScenarios(AlgorithmSet algorithms, Func<ScenarioCatalogue> catalogue) : IRecordedScenarios
 {
     public AlgorithmSet Algorithms => algorithms;
 

@@ -2,12 +2,13 @@ using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Serilog;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Adds the story of the run to recordings when a lab ends, so that a version whose roles take other turns can still show it.</summary>
-internal static class RecordingStories
+public static class RecordingStories
 {
     /// <summary>The user waits this long for the lab to end.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
@@ -35,7 +36,7 @@ internal static class RecordingStories
             catch (Exception e) when (e is BadInput or BadRecording or OperationCanceledException or IOException or UnauthorizedAccessException)
             {
                 log.Warning(
-                    "{File} was kept without its story, so a later version may be unable to show all of it: {Reason}", scenario.Key,
+                    "{File} was kept without its trace, so a later version may be unable to show all of it: {Reason}", scenario.Key,
                     e is OperationCanceledException ? $"writing it would take longer than {Durations.Format(Limit)}." : e.Message);
             }
         }
@@ -52,7 +53,7 @@ internal static class RecordingStories
         stopped.ThrowIfCancellationRequested();
         if (files.Sum(file => new FileInfo(file).Length) is > MaxBytes and var bytes)
         {
-            throw new BadInput($"it has {bytes >> 20} MiB, and a story is written for up to {MaxBytes >> 20} MiB.");
+            throw new BadInput($"it has {bytes >> 20} MiB, and a trace is written for up to {MaxBytes >> 20} MiB.");
         }
 
         if (new RecordingReplay(scenarios).StoryFrom([.. files.Select(RecordingFile.Load)], stopped) is { } story)

@@ -4,7 +4,7 @@ using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Walks through a schedule on processes, with the pure roles beside them: these say which message a step means, and what must

@@ -3,7 +3,7 @@ using System.Net;
 using ActorLab.Cluster;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <content>When the processes hear each other.</content>
 internal sealed partial class StageLab

@@ -4,8 +4,9 @@ using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// A cluster of processes in which nothing happens by itself: gates and recordings are on. It has no console and no controller

@@ -1,11 +1,12 @@
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary><c>lab replay --on-cluster</c>: a schedule on real processes, whose recordings are then judged.</summary>
-internal sealed class StagedRun(RecordedScenarios scenarios)
+public sealed class StagedRun(RecordedScenarios scenarios)
 {
     /// <inheritdoc cref="StageOnCluster" />
     public async Task<int> Run(StageRequest request, bool keep, IRenderer renderer)
@@ -43,7 +44,7 @@ internal sealed class StagedRun(RecordedScenarios scenarios)
             if (keep)
             {
                 RecordingStories.Keep(scenarios, root, Serilog.Core.Logger.None);
-                renderer.Show(new Output.Line([$"The folder of the cluster is {root}; lab replay {DiagramOutputs.Quoted(root)} judges its recordings again."]));
+                renderer.Show(new Output.Line([$"The folder of the cluster is {root}; lab replay {DiagramOutputs.Quoted(root)} checks its recordings again."]));
             }
             else
             {

@@ -1,13 +1,13 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Starts a node on another machine; returns null for a node that belongs on this one.</summary>
 /// <param name="node">Which one.</param>
 /// <param name="nodes">All of them, as they are now.</param>
 /// <param name="ended">Told the exit code and the time of the end, before anybody else learns of it.</param>
-internal delegate Task<INodeProcess>? RemoteStart(string node, IReadOnlyList<NodeInfo> nodes, Action<int, long> ended);
+public delegate Task<INodeProcess>? RemoteStart(string node, IReadOnlyList<NodeInfo> nodes, Action<int, long> ended);
 
 /// <summary>One process of a node, on this machine or another. Each command completes when it has taken effect.</summary>
-internal interface INodeProcess
+public interface INodeProcess
 {
     int Pid { get; }
 

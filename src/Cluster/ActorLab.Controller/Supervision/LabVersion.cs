@@ -1,10 +1,11 @@
 using System.Reflection;
 using ActorLab.Console;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The version of the lab's packages, which can be replaced on disk while a lab runs.</summary>
-internal static class LabVersion
+public static class LabVersion
 {
     private static readonly Assembly Own = typeof(LabVersion).Assembly;
 

@@ -1,8 +1,8 @@
 using ActorLab.Cluster;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
-internal enum EndedBy
+public enum EndedBy
 {
     Lab,
     Resolver,
@@ -12,7 +12,7 @@ internal enum EndedBy
 }
 
 /// <summary>Who ended a node's process on purpose, and why.</summary>
-internal sealed record NodeEnding(EndedBy By, string Sentence)
+public sealed record NodeEnding(EndedBy By, string Sentence)
 {
     /// <summary>The short form, for a list of nodes.</summary>
     public string Summary => By switch

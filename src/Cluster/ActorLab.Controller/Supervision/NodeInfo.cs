@@ -1,7 +1,6 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>What a node's process is doing.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum NodeLife
 {
     /// <summary>There is no process: not yet, or because a command stopped it.</summary>
@@ -26,7 +25,6 @@ public enum NodeLife
 /// <param name="Started">When that process started.</param>
 /// <param name="Starts">How many processes this node has had.</param>
 /// <param name="LastEnd">How the last process ended, as a phrase; null while none has.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeInfo(string Name, NodeLife Life, int? Pid, DateTimeOffset? Started, int Starts, string? LastEnd)
 {
     /// <summary>Its last process refused what it was given: another start would refuse it too.</summary>
@@ -36,21 +34,20 @@ public sealed record NodeInfo(string Name, NodeLife Life, int? Pid, DateTimeOffs
     public int? ExitCode { get; init; }
 
     /// <summary>Whether its process gets only a share of the time.</summary>
-    internal bool IsStarved { get; init; }
+    public bool IsStarved { get; init; }
 
     /// <summary>Who ended its last process and why; null unless that was the Akka cluster or the lab itself.</summary>
-    internal NodeEnding? EndedBecause { get; init; }
+    public NodeEnding? EndedBecause { get; init; }
 }
 
 /// <summary>A process ended that nobody had asked to.</summary>
 /// <param name="Node">Whose process.</param>
 /// <param name="ExitCode">128 + signal where a signal ended it.</param>
 /// <param name="LastLines">What it printed last.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record UnexpectedEnd(string Node, int ExitCode, IReadOnlyList<string> LastLines)
 {
     /// <inheritdoc cref="NodeInfo.EndedBecause"/>
-    internal NodeEnding? Because { get; init; }
+    public NodeEnding? Because { get; init; }
 
     internal TimeSpan Uptime { get; init; }
 }

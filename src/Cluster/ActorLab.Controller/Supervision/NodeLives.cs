@@ -2,13 +2,12 @@ using System.Collections.Concurrent;
 using ActorLab.Cluster;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// What happened to the processes of the nodes: starts after the first one, ends, pauses. A process that is killed takes its trace along,
 /// so that only who ended it can tell. The latest ones are kept.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeLives
 {
     private const int Most = 10_000;

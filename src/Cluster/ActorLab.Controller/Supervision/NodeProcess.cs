@@ -2,10 +2,9 @@ using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>One process of a node on this machine, from its start to its end.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeProcess : INodeProcess
 {
     private const int KeptLines = 20;
@@ -116,7 +115,7 @@ public sealed class NodeProcess : INodeProcess
 
     /// <summary>Why a process ended, as the end of a sentence: what it refused, or else its last line.</summary>
     /// <param name="lines">What it printed last; lines of its log may stand behind a refusal, for the two come by different pipes.</param>
-    internal static string ReasonIn(IReadOnlyList<string> lines)
+    public static string ReasonIn(IReadOnlyList<string> lines)
     {
         var reason = lines.LastOrDefault(line => line.Contains(NodeProgram.RefusalWords, StringComparison.Ordinal)) ?? lines.LastOrDefault();
         return reason is null ? "" : $": {SafeText.Shorten(reason, 1_000)}";

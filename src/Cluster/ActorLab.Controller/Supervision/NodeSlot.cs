@@ -1,6 +1,6 @@
 using ActorLab.Cluster;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>One node's place in the supervisor: its present or last process, and how often it was started.</summary>
 internal sealed class NodeSlot(string name)

@@ -3,16 +3,15 @@ using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Text;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>How this program starts itself again: the built executable, never <c>dotnet run</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class OwnProgram
 {
     private static string _library = "lab.dll";
 
     /// <summary>Says which program this is. Without it, and for one without a file, it is the lab's own.</summary>
-    internal static void Is(Assembly? program) => _library = program?.Location is { Length: > 0 } library ? library : _library;
+    public static void Is(Assembly? program) => _library = program?.Location is { Length: > 0 } library ? library : _library;
 
     /// <summary>A start of this program with other arguments and with its standard streams in pipes.</summary>
     public static ProcessStartInfo StartInfo(params IEnumerable<string> arguments)
@@ -38,7 +37,7 @@ public static class OwnProgram
     }
 
     /// <summary>What any <c>dotnet</c> needs to start this program. Under a test, its settings are the test project's.</summary>
-    internal static string[] HostArguments()
+    public static string[] HostArguments()
     {
         LabVersion.RequireInstalled();
         var dependencies = $"{AppContext.GetData("APP_CONTEXT_DEPS_FILES")}".Split(';')[0];
@@ -60,5 +59,5 @@ public static class OwnProgram
     private static string DotnetRoot() =>
         Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", ".."));
 
-    internal static string DotnetHost() => Path.Combine(DotnetRoot(), OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet");
+    public static string DotnetHost() => Path.Combine(DotnetRoot(), OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet");
 }

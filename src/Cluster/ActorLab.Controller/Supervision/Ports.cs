@@ -1,14 +1,13 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Finds free TCP ports, and keeps other labs from choosing them. A port is unbound until its node has started, and again while the node is
 /// down. So this process claims it with a UDP socket of the same number, which it never reads. Other programs know nothing of that claim:
 /// if one takes a port, the launcher tries others.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Ports
 {
     // Below the ports that systems hand to outgoing connections: while a node is down, such a connection could take its port.

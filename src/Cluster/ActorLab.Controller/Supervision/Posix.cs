@@ -1,10 +1,9 @@
 using System.ComponentModel;
 using System.Runtime.InteropServices;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The signals that the lab sends. Their numbers differ between Linux and macOS.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum Signal
 {
     /// <summary>Ends the process at once; it cannot be caught (SIGKILL).</summary>
@@ -24,7 +23,6 @@ public enum Signal
 }
 
 /// <summary>What the lab needs of the operating system beside what .NET offers.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static partial class Posix
 {
     /// <summary>Whether <see cref="Send"/> works on this system.</summary>
@@ -104,7 +102,7 @@ public static partial class Posix
     }
 
     /// <summary>Sends SIGQUIT, if the process is still there.</summary>
-    internal static void Quit(int pid) => _ = SendSignal(pid, 3);
+    public static void Quit(int pid) => _ = SendSignal(pid, 3);
 
     private static int NumberOf(Signal signal) => signal switch
     {

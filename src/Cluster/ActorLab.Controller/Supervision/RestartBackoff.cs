@@ -1,7 +1,7 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>How long an orchestrator waits before it starts a node again. The wait doubles while the node keeps ending soon.</summary>
-internal sealed class RestartBackoff
+public sealed class RestartBackoff
 {
     private static readonly TimeSpan First = TimeSpan.FromSeconds(1), Longest = TimeSpan.FromSeconds(32);
 

@@ -1,10 +1,9 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// A text file that is written at its end and does not grow without limit: where a line ends beyond the limit, the file is renamed,
 /// from <c>n1.log</c> to <c>n1.1.log</c> in the place of the one before, and begun anew.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RotatingFile : Stream
 {
     private readonly string _path;

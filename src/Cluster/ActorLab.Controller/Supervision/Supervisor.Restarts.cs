@@ -1,4 +1,4 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <content>Ends and starts that no user asked for.</content>
 public sealed partial class Supervisor
@@ -24,7 +24,7 @@ public sealed partial class Supervisor
     });
 
     /// <summary>Asks a node to end, and kills it after the grace. It stays down, even if it has just ended by itself.</summary>
-    internal Task Retire(string node, TimeSpan grace) => Locked(node, async slot =>
+    public Task Retire(string node, TimeSpan grace) => Locked(node, async slot =>
     {
         slot.RetiredStart = slot.Info.Starts;
         if (slot.Process is { Alive: true } process)

@@ -1,8 +1,9 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <content>Processes that get only a share of the time. They count as running, also while they stand still.</content>
 public sealed partial class Supervisor

@@ -5,13 +5,12 @@ using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Starts and ends the processes of the nodes. Commands on one node run one after the other. A node stopped by a command
 /// stays down; one that ended by itself is reported, and started again only when that was asked for.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial class Supervisor : IAsyncDisposable
 {
     /// <summary>Of what a node printed: so much twice, in the present file and the one before.</summary>
@@ -55,7 +54,7 @@ public sealed partial class Supervisor : IAsyncDisposable
     public NodeLives Lives { get; } = new();
 
     /// <summary>The lab's faults so far. The supervisor adds those of processes, whoever has caused them.</summary>
-    internal FaultRecord Record { get; } = new();
+    public FaultRecord Record { get; } = new();
 
     /// <summary>The exit codes of a node that has shut down. Any other exit is recorded as a crash.</summary>
     internal int[] OrderlyExits { get; set; } = [];
@@ -66,13 +65,13 @@ public sealed partial class Supervisor : IAsyncDisposable
     public IReadOnlyList<string> Names { get; private set; }
 
     /// <summary>A process that was asked to end is killed after this time.</summary>
-    public TimeSpan StopLimit { get; internal set; }
+    public TimeSpan StopLimit { get; set; }
 
     /// <summary>For users' programs: gets a node and a line that it printed, and returns the line to keep, or null.</summary>
     internal Func<string, string, string?>? Hears { get; set; }
 
     /// <summary>Asked first at each start.</summary>
-    internal RemoteStart? Elsewhere { get; set; }
+    public RemoteStart? Elsewhere { get; set; }
 
     /// <summary>Recordings of nodes tell how their processes ended, which a killed one cannot write.</summary>
     public void NotesEndsIn(DataFolder folder) => Ended += (node, how) => NodeRecording.NoteEnd(folder.NodeFolder(node), how);
@@ -85,7 +84,7 @@ public sealed partial class Supervisor : IAsyncDisposable
     public IReadOnlyList<string> LastLines(string node) => SlotOf(node).Process?.LastLines ?? [];
 
     /// <summary>Adds a node without starting it. The caller adds one at a time.</summary>
-    internal void Add(string node)
+    public void Add(string node)
     {
         _slots[node] = new NodeSlot(node);
         Names = [.. Names, node];

@@ -1,13 +1,14 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// What a test of roles shares with the console and the live page: starting a scenario, and the judge that follows its turns.
 /// </summary>
-internal interface ILiveScenarios : IAsyncDisposable
+public interface ILiveScenarios : IAsyncDisposable
 {
     /// <summary>Starts a scenario with empty disks, and waits until its roles run.</summary>
     /// <exception cref="CommandFailed">They do not.</exception>

@@ -1,7 +1,7 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Shows a <see cref="TestSeries"/> to the user while it runs.</summary>
-internal interface ITestView
+public interface ITestView
 {
     void Progress(string text);
 

@@ -1,9 +1,9 @@
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Makes the runs of <c>lab test</c> for one kind of node.</summary>
-internal interface ITester : IAsyncDisposable
+public interface ITester : IAsyncDisposable
 {
     /// <summary>Does one run, and keeps it in the folder. If it is stopped, what has happened is judged and kept.</summary>
     /// <exception cref="BadInput">The request makes no sense.</exception>

@@ -1,12 +1,13 @@
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Takes faults out of a plan for as long as a run still fails. Real processes do not repeat themselves, so an attempt that
 /// passes proves nothing, and the result is short but need not be minimal.
 /// </summary>
-internal static class PlanShrinker
+public static class PlanShrinker
 {
     /// <summary>The time that a trial keeps before its first fault, and after the failure.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(3);

@@ -1,9 +1,10 @@
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>How often faults strike real processes, which take seconds to start.</summary>
-internal static class ProcessPace
+public static class ProcessPace
 {
     /// <summary>A cut takes milliseconds to reach all nodes, and a look at what it did takes some more.</summary>
     private static readonly TimeSpan Quickest = TimeSpan.FromMilliseconds(300);

@@ -1,12 +1,14 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The processes of a lab as the runner sees them, whatever they run.</summary>
-internal abstract class ProcessRunNodes : IRunNodes, IDisposable
+public abstract class ProcessRunNodes : IRunNodes, IDisposable
 {
     public const string KeepRunning = "Nodes Keep Running";
 
@@ -147,8 +149,8 @@ internal abstract class ProcessRunNodes : IRunNodes, IDisposable
             var node = end.Node;
             var code = end.ExitCode;
             Mishaps.Enqueue(FromOutside.Contains(code)
-                ? new(KeepRunning, Basis.Nodes, RunVerdict.Undecided, $"{node} was ended from outside the test, with exit code {code}.")
-                : new(KeepRunning, Basis.Nodes, RunVerdict.Broken, $"{node} exited with code {code}{ReasonOf(end)}")
+                ? new(KeepRunning, Basis.Nodes, VerdictKind.Undecided, $"{node} was ended from outside the test, with exit code {code}.")
+                : new(KeepRunning, Basis.Nodes, VerdictKind.Violated, $"{node} exited with code {code}{ReasonOf(end)}")
                 {
                     At = TraceRing.Now,
                 });

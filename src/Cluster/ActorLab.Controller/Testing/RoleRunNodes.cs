@@ -1,10 +1,12 @@
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The processes of a lab, with one scenario on them, as the runner sees them.</summary>
-internal sealed class RoleRunNodes(
+public sealed class RoleRunNodes(
     Supervisor supervisor, NodeSurvey survey, NodeClient client, FaultPlans faults, ScenarioBoard board, ILiveScenarios scenarios,
     ScenarioPlan first) : ProcessRunNodes(supervisor, survey, client, faults)
 {
@@ -37,7 +39,7 @@ internal sealed class RoleRunNodes(
         if (roles.FirstOrDefault(role => role.Halted || role.Broke is not null) is { } failed)
         {
             var sentence = $"{failed.Address} failed: {failed.HaltReason ?? failed.Broke}";
-            Mishaps.Enqueue(new RunFinding(KeepRunning, Basis.Nodes, RunVerdict.Broken, sentence) { At = asked });
+            Mishaps.Enqueue(new RunFinding(KeepRunning, Basis.Nodes, VerdictKind.Violated, sentence) { At = asked });
         }
 
         var gap = roles.Select(role => role.FeedGap).FirstOrDefault(one => one is not null);

@@ -1,14 +1,16 @@
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Does one run of <c>lab test</c> on the lab of this process, and writes its folder.</summary>
 /// <param name="lab">All of its nodes run, and no fault is in force.</param>
 /// <param name="scenarios">Starts the scenario, and judges its turns.</param>
 /// <param name="subject">What is tested.</param>
 /// <param name="request">The seed, the faults and the load.</param>
-internal sealed class RoleTest(LabParts lab, ILiveScenarios scenarios, TestSubject subject, TestRequest request)
+public sealed class RoleTest(LabParts lab, ILiveScenarios scenarios, TestSubject subject, TestRequest request)
 {
     private const long MinFreeBytes = 8 << 20;
 
@@ -58,13 +60,13 @@ internal sealed class RoleTest(LabParts lab, ILiveScenarios scenarios, TestSubje
     /// <summary>Nodes that fail because their disk is full say nothing about the algorithm.</summary>
     private RunResult Excused(RunResult result)
     {
-        if (result.Verdict == RunVerdict.Holds || new DriveInfo(lab.Folder.Root).AvailableFreeSpace >= MinFreeBytes)
+        if (result.Verdict == VerdictKind.Holds || new DriveInfo(lab.Folder.Root).AvailableFreeSpace >= MinFreeBytes)
         {
             return result;
         }
 
         var findings = result.Findings.Select(
-            one => one is { Basis: Basis.Nodes, Verdict: RunVerdict.Broken } ? one with { Verdict = RunVerdict.Undecided } : one);
+            one => one is { Basis: Basis.Nodes, Verdict: VerdictKind.Violated } ? one with { Verdict = VerdictKind.Undecided } : one);
         return result with
         {
             Findings = [.. findings],

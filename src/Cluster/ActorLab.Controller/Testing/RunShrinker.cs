@@ -1,9 +1,10 @@
 using ActorLab.Console;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Shrinks a failed run: first on processes, with fewer faults, and then in the simulator, message by message.</summary>
-internal sealed class RunShrinker(ITester tester, SimulatedRepeat? simulator, TestRequest request, TimeSpan limit, Action<string> progress)
+public sealed class RunShrinker(ITester tester, SimulatedRepeat? simulator, TestRequest request, TimeSpan limit, Action<string> progress)
 {
     public const string ShortFolder = "short";
 

@@ -1,11 +1,12 @@
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Repeats the faults of a failed run in the simulator of roles, and shrinks the first violation that they cause there.</summary>
-internal sealed class SimulatedRepeat(AlgorithmSet algorithms, TestSubject subject, Action<string> progress)
+public sealed class SimulatedRepeat(AlgorithmSet algorithms, TestSubject subject, Action<string> progress)
 {
     public const string ShrunkRun = "shrunk.run.json";
 

@@ -2,10 +2,10 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Tests an algorithm on a temporary lab. The lab serves the next run too, unless a node has not recovered.</summary>
-internal sealed class TemporaryLabTester(
+public sealed class TemporaryLabTester(
     ScenarioCatalogue catalogue, Func<TestRequest, TestSubject> subjectOf, Func<LabParts, ILiveScenarios> scenariosOf) : ITester
 {
     private (TemporaryLab Lab, ILiveScenarios Scenarios)? _running;

@@ -1,9 +1,11 @@
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>One call of <c>lab test</c>: its runs, and the shrinking of the first that failed.</summary>
-internal sealed class TestSeries(ITester tester, ITestView view, string root, CancellationToken stopped)
+public sealed class TestSeries(ITester tester, ITestView view, string root, CancellationToken stopped)
 {
     private (TestRequest Request, string Folder)? _pending;
     private TestRecord? _notMade;
@@ -22,7 +24,7 @@ internal sealed class TestSeries(ITester tester, ITestView view, string root, Ca
     public string? Trouble { get; private set; }
 
     public int Exit =>
-        Records.Select(record => record.Verdict).Append(Trouble is null ? RunVerdict.Holds : RunVerdict.Undecided).Worst().ToExitCode();
+        Records.Select(record => record.Verdict).Append(Trouble is null ? VerdictKind.Holds : VerdictKind.Undecided).Worst().ToExitCode();
 
     /// <exception cref="BadInput">The request makes no sense.</exception>
     public async Task Run(TestRequest first, int runs, TimeSpan shrinkTime)
@@ -40,7 +42,7 @@ internal sealed class TestSeries(ITester tester, ITestView view, string root, Ca
 
         var worst = Records.MaxBy(record => record.Verdict)!;
         view.Show(worst);
-        if (worst is { Verdict: RunVerdict.Broken, Folder: not null } && shrinkTime > TimeSpan.Zero && !stopped.IsCancellationRequested)
+        if (worst is { Verdict: VerdictKind.Violated, Folder: not null } && shrinkTime > TimeSpan.Zero && !stopped.IsCancellationRequested)
         {
             await Noting(async () =>
             {

@@ -1,8 +1,9 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The settings of a run. They need no nodes, so bad input is refused before any process starts.</summary>
 internal sealed record TestSetup(Func<IRunNodes, Run> On)
@@ -23,7 +24,7 @@ internal sealed record TestSetup(Func<IRunNodes, Run> On)
         // A mutant whose roles act by themselves can still be caught. It cannot be found to hold.
         if (workload.Clients.IsEmpty && workload.First.IsEmpty && subject.Mutant is null)
         {
-            throw new BadInput($"{request.Name} has no workload, so a test would have nothing to judge: "
+            throw new BadInput($"{request.Name} has no workload, so a test would have nothing to check: "
                 + "give its family a Load, or its scenario a Workload.");
         }
 

@@ -1,11 +1,12 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Makes the workload of a scenario on these nodes, and the judges of its history.</summary>
-internal delegate (IWorkload Workload, Seq<JudgeOfRun> Judges) MakeWorkload(
+public delegate (IWorkload Workload, Seq<JudgeOfRun> Judges) MakeWorkload(
     ScenarioEntry form, Scenario scenario, ScenarioPlan plan, Set<NodeId> nodes);
 
 /// <summary>What a name means to <c>lab test</c>: a scenario for nodes, and the faults that it gets unless the user names some.</summary>
@@ -13,7 +14,7 @@ internal delegate (IWorkload Workload, Seq<JudgeOfRun> Judges) MakeWorkload(
 /// <param name="WorkloadOf">Makes its workload.</param>
 /// <param name="Parameters">The values of its parameters.</param>
 /// <param name="Nodes">How many nodes it wants.</param>
-internal sealed record TestSubject(ScenarioEntry Form, MakeWorkload WorkloadOf, IReadOnlyDictionary<string, int> Parameters, int Nodes)
+public sealed record TestSubject(ScenarioEntry Form, MakeWorkload WorkloadOf, IReadOnlyDictionary<string, int> Parameters, int Nodes)
 {
     public const int MaxNodes = 9;
 

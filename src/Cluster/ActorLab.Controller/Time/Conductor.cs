@@ -1,12 +1,13 @@
 using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Asks a node to move the held time of a scenario.</summary>
 /// <exception cref="NodeSilent">It did not.</exception>
-internal delegate Task<TimeView> MoveTime(string node, string scenario, TimeCall call, CancellationToken stopped);
+public delegate Task<TimeView> MoveTime(string node, string scenario, TimeCall call, CancellationToken stopped);
 
 /// <summary>
 /// Takes a scenario from event to event on its real nodes, as the simulator does in memory. A turn takes none of the scenario's time, so
@@ -17,7 +18,7 @@ internal delegate Task<TimeView> MoveTime(string node, string scenario, TimeCall
 /// <param name="faults">The faults in force.</param>
 /// <param name="move">Asks a node.</param>
 /// <param name="happened">Told of each step.</param>
-internal sealed class Conductor(
+public sealed class Conductor(
     string scenario, Func<IReadOnlyList<NodeInfo>> nodes, Func<FaultPlan> faults, MoveTime move, Action<SlowStep> happened)
 {
     /// <summary>Users who never stop asking must not keep one look from ending.</summary>

@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Held time at one moment, for whoever shows it. Times are microseconds since time was taken in hand.</summary>
 /// <param name="Now">The scenario's time.</param>
@@ -11,7 +12,7 @@ namespace ActorLab.Lab;
 /// <param name="Flights">In the order of their arrival.</param>
 /// <param name="Timers">The armed ones.</param>
 /// <param name="Steps">The last ones, oldest first.</param>
-internal sealed record TimeState(
+public sealed record TimeState(
     long Now, int? Slow, string? Until, IReadOnlyList<Flight> Flights, IReadOnlyList<ArmedTimer> Timers, IReadOnlyList<SlowStep> Steps)
 {
     /// <summary>The number of the last step; 0 before the first.</summary>
@@ -19,7 +20,7 @@ internal sealed record TimeState(
 }
 
 /// <summary>The time of one scenario in the user's hand: paused, slow, or a step at a time. Commands take turns, from any thread.</summary>
-internal sealed class HeldTime : IDisposable
+public sealed class HeldTime : IDisposable
 {
     private const int MaxSteps = 200;
 

@@ -5,13 +5,13 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Serilog;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Takes the time of scenarios in hand, and gives it back. A scenario's clocks stay behind real time afterwards, by as much as it was
 /// slowed down, so that no role sees them jump.
 /// </summary>
-internal sealed class LabTime(ScenarioBoard board, Supervisor supervisor, FaultPlans faults, MoveTime move, ILogger log) : IAsyncDisposable
+public sealed class LabTime(ScenarioBoard board, Supervisor supervisor, FaultPlans faults, MoveTime move, ILogger log) : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<string, (HeldTime Time, Task Running)> _held = new(StringComparer.Ordinal);
     private readonly SemaphoreSlim _one = new(1);

@@ -1,10 +1,10 @@
 using ActorLab.Core;
-using static ActorLab.Lab.SlowStep;
+using static ActorLab.Workbench.SlowStep;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Held time on the console.</summary>
-internal static class TimeText
+public static class TimeText
 {
     private const int MaxRows = 40;
     private const int MaxText = 70;

@@ -1,14 +1,14 @@
 using ActorLab.Cluster;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A message on its way while time is held.</summary>
 /// <param name="Id">What users call it.</param>
 /// <param name="Message">Which it is.</param>
 /// <param name="Left">When it was sent.</param>
 /// <param name="Due">When it arrives.</param>
-internal sealed record Flight(long Id, SlowMessage Message, long Left, long Due)
+public sealed record Flight(long Id, SlowMessage Message, long Left, long Due)
 {
     /// <summary>The receiver's own node for what no role sent, such as an answer of the entities' journal.</summary>
     public NodeId From { get; } = MessageKey.AddressOf(Message.Key.From).Node is var node && node != Address.Outside.Node
@@ -23,13 +23,13 @@ internal sealed record Flight(long Id, SlowMessage Message, long Left, long Due)
 }
 
 /// <summary>The arrival of a message, or the expiry of a timer.</summary>
-internal sealed record NextEvent(long Due, Flight? Flight, ArmedTimer? Timer);
+public sealed record NextEvent(long Due, Flight? Flight, ArmedTimer? Timer);
 
 /// <summary>
 /// What is going to happen in a scenario whose time is held, and when. The nodes say which messages wait and which timers are armed; this
 /// gives each message its time of arrival. Times are microseconds on the scenario's clock.
 /// </summary>
-internal sealed class Timetable(Random random)
+public sealed class Timetable(Random random)
 {
     /// <summary>
     /// Real links take a fraction of a millisecond, which nobody could follow. These are long enough, and short beside timers.

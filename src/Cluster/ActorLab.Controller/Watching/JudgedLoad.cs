@@ -1,6 +1,8 @@
+using ActorLab.Checking;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// A steady load whose history is judged, for a scenario that has no turns to replay. Its data is only in memory, and a node that ends may
@@ -9,7 +11,7 @@ namespace ActorLab.Lab;
 /// <param name="supervisor">Says which nodes have ended.</param>
 /// <param name="clientsFor">Makes the clients, given the name of their data.</param>
 /// <param name="judge">Of their history.</param>
-internal sealed class JudgedLoad(Supervisor supervisor, Func<string, RunClients> clientsFor, Func<History, RunFinding> judge)
+public sealed class JudgedLoad(Supervisor supervisor, Func<string, RunClients> clientsFor, Func<History, RunFinding> judge)
 {
     private const int MaxOperations = 20_000;
 
@@ -42,13 +44,13 @@ internal sealed class JudgedLoad(Supervisor supervisor, Func<string, RunClients>
             // The history comes first: if no node has ended after that, none had before.
             var history = _stretch?.Clients.ToHistory() ?? History.Empty;
             var finding = judge(_stretch?.Lives == Lives ? history : History.Empty);
-            if (finding.Verdict == RunVerdict.Broken)
+            if (finding.Verdict == VerdictKind.Violated)
             {
-                _broken ??= new(finding.Name, claim, RunVerdict.Broken, _stretch!.Clients.Began + (finding.At ?? 0), finding.Sentence);
+                _broken ??= new(finding.Name, claim, VerdictKind.Violated, _stretch!.Clients.Began + (finding.At ?? 0), finding.Sentence);
             }
 
-            return _broken ?? (finding.Verdict == RunVerdict.Holds ? new(finding.Name, claim, RunVerdict.Holds, now, finding.Sentence)
-                : new(finding.Name, claim, RunVerdict.NotReached, 0, history.Operations.IsEmpty ? "It is judged while the steady load runs." : finding.Sentence));
+            return _broken ?? (finding.Verdict == VerdictKind.Holds ? new(finding.Name, claim, VerdictKind.Holds, now, finding.Sentence)
+                : new(finding.Name, claim, VerdictKind.NotJudged, 0, history.Operations.IsEmpty ? "It is checked while the steady load runs." : finding.Sentence));
         }
     }
 

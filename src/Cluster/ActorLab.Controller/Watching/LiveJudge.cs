@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using ActorLab.Cluster;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Keeps a <see cref="RunWatch"/> for each scenario. One that stops and starts on the same disks keeps its watch.</summary>
-internal sealed class LiveJudge(
+public sealed class LiveJudge(
     ScenarioBoard board, DataFolder folder, LabMachines machines, Supervisor supervisor, Func<ScenarioPlan, WatchedRun> describe,
     CancellationToken ended) : IDisposable
 {

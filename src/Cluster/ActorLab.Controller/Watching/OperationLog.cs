@@ -1,13 +1,13 @@
 using ActorLab.Cluster;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>One point of the charts.</summary>
-internal sealed record Period(long From, long To, OperationCounts Counts);
+public sealed record Period(long From, long To, OperationCounts Counts);
 
 /// <summary>The operations that ended while a page was open: the last ones, and counts over the last minutes. Safe for any thread.</summary>
-internal sealed class OperationLog
+public sealed class OperationLog
 {
     public const long WindowMicros = FaultBand.WindowMicros;
     private const long PeriodMicros = 1_900_000;

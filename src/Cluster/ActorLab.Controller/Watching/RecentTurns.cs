@@ -2,10 +2,10 @@ using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Core.Figures;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The last turns of a run with their states, for the diagram. Safe for any thread.</summary>
-internal sealed class RecentTurns
+public sealed class RecentTurns
 {
     public const int MaxTurns = 20_000;
     private const int Before = 300;

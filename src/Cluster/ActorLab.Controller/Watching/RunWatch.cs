@@ -3,18 +3,19 @@ using System.Diagnostics;
 using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A run of a scenario, with all that its algorithm says of how it is judged.</summary>
 /// <param name="Plan">The run.</param>
 /// <param name="Scenario">Its roles and properties.</param>
 /// <param name="Form">How it runs on nodes.</param>
 /// <param name="Judge">The judge of its clients' history; null if it has none.</param>
-internal sealed record WatchedRun(ScenarioPlan Plan, Scenario Scenario, ClusterForm Form, HistoryJudge? Judge);
+public sealed record WatchedRun(ScenarioPlan Plan, Scenario Scenario, ClusterForm Form, HistoryJudge? Judge);
 
 /// <summary>One run of a scenario as the lab follows it: its verdicts, and its last turns. One thread at a time advances it.</summary>
-internal sealed class RunWatch : IDisposable
+public sealed class RunWatch : IDisposable
 {
     private static readonly TimeSpan Slice = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan SearchTime = TimeSpan.FromSeconds(1);
@@ -92,12 +93,12 @@ internal sealed class RunWatch : IDisposable
         catch (Exception error)
         {
             // A damaged file or a property that throws costs the verdict, never the lab.
-            _run.Take(_through, new FeedEntry.Gap($"The judge failed ({error.Message})."));
+            _run.Take(_through, new FeedEntry.Gap($"The checker failed ({error.Message})."));
             _through = now;
             verdicts = Judged();
         }
 
-        foreach (var broken in verdicts.Where(verdict => verdict.Verdict == RunVerdict.Broken))
+        foreach (var broken in verdicts.Where(verdict => verdict.Verdict == VerdictKind.Violated))
         {
             _scenes.GetOrAdd(broken.Name, _ => Recent.Around(broken.At));
         }
@@ -169,18 +170,18 @@ internal sealed class RunWatch : IDisposable
     ];
 
     private LiveVerdict? Of(Property property, Since? breach, Since? doubt) =>
-        breach is not null ? new(property.Name, property.Claim, RunVerdict.Broken, breach.At, breach.Sentence)
-        : doubt is not null ? new(property.Name, property.Claim, RunVerdict.Undecided, doubt.At, doubt.Sentence) { NeedsFreshStart = doubt.At > 0 && CanBeJudged }
+        breach is not null ? new(property.Name, property.Claim, VerdictKind.Violated, breach.At, breach.Sentence)
+        : doubt is not null ? new(property.Name, property.Claim, VerdictKind.Undecided, doubt.At, doubt.Sentence) { NeedsFreshStart = doubt.At > 0 && CanBeJudged }
         : null;
 
     private static (long Count, string Sentence) EvidenceOf(HistoryWatch history) => (
         history.Judged,
-        (history.Judged == 0 ? "No operation that it is about has succeeded yet." : $"Judged on {Counted.Of(history.Judged, "successful operation")}.")
+        (history.Judged == 0 ? "No operation that it is about has succeeded yet." : $"Checked on {Counted.Of(history.Judged, "successful operation")}.")
         + (history.LeftOut == 0 ? "" : $" It promises nothing for {Counted.Of(history.LeftOut, "other")}."));
 
     private static LiveVerdict Unbroken(Property property, long through, (long Count, string Sentence) evidence) =>
-        evidence.Count == 0 ? Idle(property, evidence.Sentence) : new(property.Name, property.Claim, RunVerdict.Holds, through, evidence.Sentence);
+        evidence.Count == 0 ? Idle(property, evidence.Sentence) : new(property.Name, property.Claim, VerdictKind.Holds, through, evidence.Sentence);
 
     private static LiveVerdict Idle(Property property, string sentence) =>
-        new(property.Name, property.Claim, RunVerdict.NotReached, 0, sentence);
+        new(property.Name, property.Claim, VerdictKind.NotJudged, 0, sentence);
 }

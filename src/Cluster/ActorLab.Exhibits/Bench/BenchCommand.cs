@@ -1,11 +1,13 @@
 using System.CommandLine;
 using ActorLab.Console;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary><c>lab bench</c>.</summary>
-internal static class BenchCommand
+public static class BenchCommand
 {
     public static Command Build(AlgorithmSet algorithms, StartLab start)
     {

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>How the tables of benchmarks sum up their rounds.</summary>
 internal static class BenchRounds

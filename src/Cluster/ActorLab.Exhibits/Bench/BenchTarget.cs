@@ -1,6 +1,7 @@
 using System.Diagnostics;
+using ActorLab.Controller;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>A replicated store that is measured over etcd's API: processes of its own, in a folder of its own, gone afterwards.</summary>
 internal abstract class BenchTarget : IAsyncDisposable

@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using static ActorLab.Lab.BenchRounds;
+using static ActorLab.Exhibits.BenchRounds;
+using Call = ActorLab.Controller.Call;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// <c>lab bench pbft</c>: the same writes over HTTP against Raft, PBFT without signatures, and PBFT. They take turns on the same nodes,

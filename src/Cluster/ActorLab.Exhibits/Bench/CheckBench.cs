@@ -3,9 +3,10 @@ using System.Globalization;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
-using static ActorLab.Lab.BenchRounds;
+using ActorLab.Workbench;
+using static ActorLab.Exhibits.BenchRounds;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// <c>lab bench check</c>: how fast the model checker is on one thread and on more, in one run; every run explores all
@@ -40,7 +41,7 @@ internal static class CheckBench
             [
                 "what", Column.Right("distinct"), Column.Right("generated"), Column.Right("1 thread s"), Column.Right("1 thread M/s"),
                 Column.Right($"{threads} threads s"), Column.Right($"{threads} threads M/s"), Column.Right("speed-up"),
-                Column.Right("bytes a world"), Column.Right("from memory"),
+                Column.Right("bytes a state"), Column.Right("from memory"),
             ],
             rows));
         renderer.Show(new Output.Line([$"{threads} threads of bare arithmetic do {machine.Median:0.00} times as much as one on this machine at this time."]));
@@ -54,7 +55,8 @@ internal static class CheckBench
         const long Memory = 8L << 30;
         var target = CheckFamily.Find(algorithms, "paxos").With(
             new Dictionary<string, int> { ["ballots"] = 2 }, new CheckWorld { Lossy = true });
-        renderer.Show(new Output.Line([$"paxos ballots=2 lossy up to {Worlds:N0} worlds in {Memory >> 30} GiB, {threads} threads"]));
+        renderer.Show(new Output.Line(
+            [$"single-decree-paxos ballots=2 lossy up to {Worlds:N0} states in {Memory >> 30} GiB, {threads} threads"]));
         var result = target.Check(new CheckOptions
         {
             Threads = threads,
@@ -67,7 +69,7 @@ internal static class CheckBench
         renderer.Show(new Output.Table(
             [
                 Column.Right("distinct"), Column.Right("generated"), Column.Right("s"), Column.Right("M/s"),
-                Column.Right("bytes a world"), Column.Right("most of the process MiB"), "stopped because",
+                Column.Right("bytes a state"), Column.Right("most of the process MiB"), "stopped because",
             ],
             [
                 [

@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// <c>lab bench endurance</c>: what a store of a fixed size costs in memory and on disk after many writes, how soon a member

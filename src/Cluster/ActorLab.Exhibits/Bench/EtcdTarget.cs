@@ -1,8 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
+using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>etcd itself, with its defaults unless flags are given: its members sync their logs on every commit.</summary>
 internal sealed class EtcdTarget : BenchTarget

@@ -1,10 +1,11 @@
 using System.Diagnostics;
 using System.Globalization;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using static ActorLab.Lab.BenchRounds;
+using static ActorLab.Exhibits.BenchRounds;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// <c>lab bench failover</c>: from kill -9 of the leader to the next acknowledged write, with writers on the followers all

@@ -1,7 +1,8 @@
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// <c>lab bench raft --against inspector</c>. Two starts of a lab differ by more than the inspector costs, so this switches Akka's

@@ -1,8 +1,9 @@
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>The second table of <c>lab bench judge</c>: how long it takes to read a file of transactions and judge all levels.</summary>
 internal static class IsolationBench
@@ -29,7 +30,7 @@ internal static class IsolationBench
             File.Delete(path);
         }
 
-        renderer.Show(new Output.Table(["history", Column.Right("reading ms"), Column.Right("judging ms"), "strongest level"], rows));
+        renderer.Show(new Output.Table(["history", Column.Right("reading ms"), Column.Right("checking ms"), "strongest level"], rows));
 
         string Median(IEnumerable<TimeSpan> times) => $"{times.Order().ElementAt(rounds / 2).TotalMilliseconds:N0}";
     }

@@ -3,9 +3,10 @@ using System.Globalization;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
-using static ActorLab.Lab.BenchRounds;
+using ActorLab.Workbench;
+using static ActorLab.Exhibits.BenchRounds;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// <c>lab bench judge</c>: how long the judgement of a generated history takes, whose verdict must be the right one; a
@@ -31,7 +32,7 @@ internal static class JudgeBench
                 var result = LinearizabilityChecker.Check(
                     history, model, new LinearizabilityOptions { TimeLimit = TimeSpan.FromMinutes(1), Cancellation = stopped });
                 times.Add((watch.Elapsed, result.Configurations));
-                if (result.Verdict != LinearizabilityVerdict.Linearizable)
+                if (result.Verdict != VerdictKind.Holds)
                 {
                     throw new CommandFailed($"{title}, seed {round + 1}: the verdict is {result.Verdict} {result.Reason}");
                 }

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using System.Text;
 using Google.Protobuf;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// One connection that makes one unary gRPC call at a time, with HTTP/2 frames on a raw socket: a whole client would take as

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// How many times as much several threads of this machine compute as one, where they share nothing and allocate nothing: what

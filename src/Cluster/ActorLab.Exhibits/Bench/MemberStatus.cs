@@ -1,6 +1,6 @@
-using ActorLab.Lab.Etcd;
+using ActorLab.Exhibits.Etcd;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>Asks a member how it is, over etcd's API.</summary>
 internal static class MemberStatus

@@ -2,8 +2,9 @@ using System.Diagnostics;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// The third table of <c>lab bench judge</c>: from a file of JSON lines to the verdict and its page, for each plain judge and for the store
@@ -40,7 +41,7 @@ internal static class PlainBench
         }
 
         renderer.Show(new Output.Table(
-            ["judge", Column.Right("file MB"), Column.Right("reading ms"), Column.Right("judging ms"), Column.Right("page ms"),
+            ["checker", Column.Right("file MB"), Column.Right("reading ms"), Column.Right("checking ms"), Column.Right("page ms"),
                 Column.Right("live MB")], rows));
     }
 
@@ -69,9 +70,9 @@ internal static class PlainBench
             : PlainPage.Of(judge, file, verdict!, path);
         var html = page.ToHtml();
         var drawing = watch.Elapsed - judging;
-        if (page.Banner!.Verdict == RunVerdict.Broken)
+        if (page.Banner!.Verdict == VerdictKind.Violated)
         {
-            throw new CommandFailed($"{name}: a correct history was judged broken. {page.Banner.Sentences[0]}");
+            throw new CommandFailed($"{name}: a correct history was reported as broken. {page.Banner.Sentences[0]}");
         }
 
         var live = GC.GetTotalMemory(forceFullCollection: true) - before;

@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary><c>lab bench idle</c> and <c>lab bench start</c>: what a lab costs at rest, and how long it takes to stand.</summary>
 internal static class RestBench

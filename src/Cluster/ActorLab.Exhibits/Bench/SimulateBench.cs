@@ -2,9 +2,10 @@ using System.Diagnostics;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
-using static ActorLab.Lab.BenchRounds;
+using ActorLab.Workbench;
+using static ActorLab.Exhibits.BenchRounds;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// <c>lab bench simulate</c>: turns a second of Raft with five servers under all faults, with all properties and observers,

@@ -1,8 +1,9 @@
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using static ActorLab.Lab.BenchRounds;
+using static ActorLab.Exhibits.BenchRounds;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary><c>lab bench raft</c>: closed-loop writers against the leader, of the lab alone or of the lab and etcd in turn.</summary>
 internal static class ThroughputBench

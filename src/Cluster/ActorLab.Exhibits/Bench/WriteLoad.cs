@@ -1,9 +1,10 @@
 using System.Diagnostics;
-using ActorLab.Lab.Etcd;
+using ActorLab.Controller;
+using ActorLab.Exhibits.Etcd;
 using Google.Protobuf;
 using HdrHistogram;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>Closed-loop writers against the leader of a target: each has one connection and one put under way.</summary>
 internal static class WriteLoad

@@ -7,7 +7,6 @@ using Microsoft.AspNetCore.Routing;
 namespace ActorLab.Cluster.Crdt;
 
 /// <summary>The replicator's part of a node's control port: <c>/crdt/{type}/{name}</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class CrdtApi
 {
     private const string Shape = """{"op": "add", "value": "x", "consistency": "majority", "timeout": "2s"}""";

@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Cluster.Crdt;
 
 /// <summary>The replicas on the live page.</summary>
-internal static class CrdtLive
+public static class CrdtLive
 {
     private const int MaxValues = 8;
 

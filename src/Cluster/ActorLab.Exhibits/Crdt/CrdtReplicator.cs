@@ -9,7 +9,6 @@ namespace ActorLab.Cluster.Crdt;
 /// so each start makes it anew, under the name by which its peers find it, and its data end with it.
 /// </summary>
 /// <param name="system">Of the node.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CrdtReplicator(ExtendedActorSystem system) : IExtension
 {
     private IActorRef? _replicator;

@@ -16,7 +16,7 @@ namespace ActorLab.Cluster.Crdt;
 public sealed class CrdtStore(ActorSystem system, int start, int nodes)
 {
     /// <summary>Beyond the time-out of the replicator, which answers by then.</summary>
-    internal static readonly TimeSpan Slack = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan Slack = TimeSpan.FromSeconds(1);
 
     private const int Attempts = 5;
 
@@ -64,7 +64,7 @@ public sealed class CrdtStore(ActorSystem system, int start, int nodes)
     }
 
     /// <summary>The values that this replica has, in order.</summary>
-    internal async Task<IEnumerable<(string Type, string Name)>> Names()
+    public async Task<IEnumerable<(string Type, string Name)>> Names()
     {
         var ids = await Limited(_replicator.Ask(Dsl.GetKeyIds, Slack)).ConfigureAwait(false) as GetKeysIdsResult;
         return (ids?.Keys ?? Enumerable.Empty<string>()).Where(id => id.StartsWith($"crdt/{start}/", StringComparison.Ordinal))
@@ -82,7 +82,7 @@ public sealed class CrdtStore(ActorSystem system, int start, int nodes)
         ? $"This has outgrown the {DataWeight.Max / 1_000_000} MB that are sure to fit in a message: a restarted node may not get it. Remove some of it."
         : "";
 
-    internal string IdOf(string type, string name) => $"crdt/{start}/{type}/{SharedType.NameOf(name)}";
+    public string IdOf(string type, string name) => $"crdt/{start}/{type}/{SharedType.NameOf(name)}";
 
     /// <summary>Who did not do it, and why; a sentence.</summary>
     private string Missed(Consistency consistency, string what)

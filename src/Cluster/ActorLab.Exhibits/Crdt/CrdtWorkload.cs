@@ -1,9 +1,11 @@
 using System.Text.Json.Nodes;
 using ActorLab.Checking;
 using ActorLab.Cluster.Crdt;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// Users of Akka's replicator, which has no roles and so no turns to replay. They add to a counter and to sets at their own replica, and
@@ -11,7 +13,7 @@ namespace ActorLab.Lab;
 /// </summary>
 /// <param name="nodes">Each has a replica.</param>
 /// <param name="name">Begins the names of its values, which nobody else may write to.</param>
-internal sealed class CrdtWorkload(Set<NodeId> nodes, string name) : IWorkload
+public sealed class CrdtWorkload(Set<NodeId> nodes, string name) : IWorkload
 {
     public const string EndlessClaim = "A read of all replicas counts every acknowledged add, and none twice.";
 

@@ -1,16 +1,16 @@
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Cluster.Crdt;
 
 /// <summary>An update of one value, or else a read. Without a node, it goes to the first that runs.</summary>
-internal sealed record ReplicaRequest(string? Node, string Type, string Name, Consistency Consistency, CrdtCall? Update);
+public sealed record ReplicaRequest(string? Node, string Type, string Name, Consistency Consistency, CrdtCall? Update);
 
 /// <summary>One command for each shared type of Akka's replicator, on processes and in a browser alike.</summary>
 /// <param name="replicas">How many nodes there are.</param>
 /// <param name="ask">Takes a request to a node's <see cref="CrdtStore"/>.</param>
-internal sealed class ReplicaCommands(Func<int> replicas, Func<ReplicaRequest, CancellationToken, Task<CrdtAnswer>> ask)
+public sealed class ReplicaCommands(Func<int> replicas, Func<ReplicaRequest, CancellationToken, Task<CrdtAnswer>> ask)
 {
     public IEnumerable<Command> All => CrdtOperations.All.Select(kind => FormSyntax.Operation(CrdtScenario.Name, kind) with
     {

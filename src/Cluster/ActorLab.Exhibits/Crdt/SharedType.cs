@@ -91,10 +91,10 @@ public abstract record SharedType(string Name)
     internal abstract Task<object> Resend(IActorRef replicator, string id, Consistency consistency);
 
     /// <summary>Reads it, of as many replicas as asked for.</summary>
-    internal abstract Task<object> Read(IActorRef replicator, string id, Consistency consistency);
+    public abstract Task<object> Read(IActorRef replicator, string id, Consistency consistency);
 
     /// <summary>What an answer of the replicator holds; null for nothing.</summary>
-    internal abstract JsonNode? Shown(object answer);
+    public abstract JsonNode? Shown(object answer);
 
     /// <exception cref="FormatException">The call makes no sense for this type.</exception>
     internal abstract void Try(CrdtCall call);
@@ -132,7 +132,7 @@ public abstract record SharedType(string Name)
 /// <param name="Empty">Before the first update; null where there is no such value.</param>
 /// <param name="Change">The value after a call.</param>
 /// <param name="Show">The value for people.</param>
-internal sealed record SharedType<T>(
+public sealed record SharedType<T>(
     string Name, Func<string, Key<T>> Key, T? Empty, Func<T, UniqueAddress, CrdtCall, T> Change, Func<T, JsonNode?> Show)
     : SharedType(Name)
     where T : class, IReplicatedData<T>
@@ -161,10 +161,10 @@ internal sealed record SharedType<T>(
     internal override Task<object> Resend(IActorRef replicator, string id, Consistency consistency) =>
         replicator.Ask<object>(Dsl.Update(Key(id), consistency.Write, value => value), consistency.Timeout + CrdtStore.Slack);
 
-    internal override Task<object> Read(IActorRef replicator, string id, Consistency consistency) =>
+    public override Task<object> Read(IActorRef replicator, string id, Consistency consistency) =>
         replicator.Ask<object>(Dsl.Get(Key(id), consistency.Read), consistency.Timeout + CrdtStore.Slack);
 
-    internal override JsonNode? Shown(object answer) => answer is GetSuccess { Data: T value } ? Show(value) : null;
+    public override JsonNode? Shown(object answer) => answer is GetSuccess { Data: T value } ? Show(value) : null;
 
     internal override void Try(CrdtCall call) => Change(Empty!, Nobody, call);
 }

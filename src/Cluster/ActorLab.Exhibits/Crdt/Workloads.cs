@@ -1,11 +1,13 @@
 using ActorLab.Cluster;
 using ActorLab.Cluster.Crdt;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>The workload of a scenario on the cluster, and the judges of its history.</summary>
-internal static class Workloads
+public static class Workloads
 {
     /// <param name="form">What the nodes run.</param>
     /// <param name="scenario">As it was built.</param>

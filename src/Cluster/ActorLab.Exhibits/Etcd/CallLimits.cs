@@ -1,4 +1,4 @@
-namespace ActorLab.Lab.Etcd;
+namespace ActorLab.Exhibits.Etcd;
 
 /// <summary>The role gives up before the caller, who then hears whether the call took effect. A deadline cannot tell that.</summary>
 /// <param name="OfRole">How long the client role tries.</param>

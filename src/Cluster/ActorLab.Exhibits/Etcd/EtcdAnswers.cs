@@ -2,7 +2,7 @@ using ActorLab.Algorithms.KeyValue;
 using ActorLab.Core;
 using Google.Protobuf;
 
-namespace ActorLab.Lab.Etcd;
+namespace ActorLab.Exhibits.Etcd;
 
 /// <summary>Tells results of the lab's store in the words of etcd's API.</summary>
 internal static class EtcdAnswers

@@ -4,13 +4,13 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace ActorLab.Lab.Etcd;
+namespace ActorLab.Exhibits.Etcd;
 
 /// <summary>
 /// A subset of etcd's v3 API over gRPC, for clients of etcd such as etcdctl: on a port of its own, and only where it was
 /// asked for. Every call but Authenticate wants the lab's token.
 /// </summary>
-internal static class EtcdApi
+public static class EtcdApi
 {
     /// <summary>As etcd's own default.</summary>
     private const int MostRequestBytes = 1536 * 1024;

@@ -1,6 +1,6 @@
 using Grpc.Core;
 
-namespace ActorLab.Lab.Etcd;
+namespace ActorLab.Exhibits.Etcd;
 
 /// <summary>
 /// Refusals with etcd's own codes and words: its clients know an error by its text (rpctypes/error.go). What etcd would not refuse

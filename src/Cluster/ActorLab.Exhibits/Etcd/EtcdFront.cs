@@ -7,7 +7,7 @@ using ActorLab.Cluster;
 using ActorLab.Core;
 using Grpc.Core;
 
-namespace ActorLab.Lab.Etcd;
+namespace ActorLab.Exhibits.Etcd;
 
 /// <summary>Takes requests of etcd's API to the client role of Raft on this node, and knows who the members are.</summary>
 internal sealed class EtcdFront(LabNode node, NodeConfig config, string token)

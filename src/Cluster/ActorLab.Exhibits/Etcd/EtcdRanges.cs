@@ -1,8 +1,8 @@
 using ActorLab.Algorithms.KeyValue;
-using SortOrder = ActorLab.Lab.Etcd.RangeRequest.Types.SortOrder;
-using SortTarget = ActorLab.Lab.Etcd.RangeRequest.Types.SortTarget;
+using SortOrder = ActorLab.Exhibits.Etcd.RangeRequest.Types.SortOrder;
+using SortTarget = ActorLab.Exhibits.Etcd.RangeRequest.Types.SortTarget;
 
-namespace ActorLab.Lab.Etcd;
+namespace ActorLab.Exhibits.Etcd;
 
 /// <summary>What a range asks for beyond its keys: order, filters, a limit, a revision. The store itself knows key order and a limit.</summary>
 internal static class EtcdRanges

@@ -3,7 +3,7 @@ using ActorLab.Algorithms.KeyValue;
 using ActorLab.Core;
 using Google.Protobuf;
 
-namespace ActorLab.Lab.Etcd;
+namespace ActorLab.Exhibits.Etcd;
 
 /// <summary>
 /// Reads requests of etcd's API as commands of the lab's store, and refuses what etcd refuses. The store holds text: keys and values

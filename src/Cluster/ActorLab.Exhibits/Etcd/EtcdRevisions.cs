@@ -1,6 +1,6 @@
 using ActorLab.Algorithms.KeyValue;
 
-namespace ActorLab.Lab.Etcd;
+namespace ActorLab.Exhibits.Etcd;
 
 /// <summary>
 /// An empty store of etcd is at revision 1, one of the lab at 0. The numbers are translated here, in both directions, so that logs and

@@ -1,7 +1,7 @@
 using ActorLab.Algorithms.KeyValue;
 using Grpc.Core;
 
-namespace ActorLab.Lab.Etcd;
+namespace ActorLab.Exhibits.Etcd;
 
 /// <summary>Reads and writes. Linearizable unless a range asks to be serializable.</summary>
 internal sealed class KvService(EtcdFront front) : KV.KVBase

@@ -9,7 +9,7 @@ namespace ActorLab.Exercises;
 /// <param name="name">As <c>dotnet new actorlab-exercise --task</c> takes it.</param>
 /// <param name="summary">One sentence.</param>
 /// <param name="roles">The name of the role on n1, n2 and so on.</param>
-internal abstract class ExerciseTask(string name, string summary, Seq<string> roles)
+public abstract class ExerciseTask(string name, string summary, Seq<string> roles)
 {
     /// <summary>The name of the role in tasks whose nodes are all alike.</summary>
     protected const string Role = "node";

@@ -6,7 +6,7 @@ namespace ActorLab.Exercises;
 /// <param name="Name">Unique in its task.</param>
 /// <param name="Summary">What happens in it.</param>
 /// <param name="Points">Those of a task add up to 100.</param>
-internal abstract record Part(string Name, string Summary, int Points)
+public abstract record Part(string Name, string Summary, int Points)
 {
     /// <summary>The goals of the task that some run must reach. Without them, doing nothing would be safe.</summary>
     public Seq<string> Goals { get; init; }

@@ -4,7 +4,7 @@ namespace ActorLab.Exercises;
 
 /// <summary>All that is known of a run so far.</summary>
 /// <param name="Facts">What the task's judge remembers.</param>
-internal sealed record Book(object Facts)
+public sealed record Book(object Facts)
 {
     public Map<(NodeId Node, long Number), object> Open { get; init; }
 
@@ -15,7 +15,7 @@ internal sealed record Book(object Facts)
 }
 
 /// <summary>One turn, as the judge of a task sees it.</summary>
-internal sealed class Move(Happening turn, Book book)
+public sealed class Move(Happening turn, Book book)
 {
     public Happening Turn => turn;
 
@@ -49,7 +49,7 @@ internal sealed class Move(Happening turn, Book book)
 }
 
 /// <summary>The observer and the properties of a task. It keeps track of the open operations, and leaves the rest to the task.</summary>
-internal sealed class Referee
+public sealed class Referee
 {
     public const string ProperAnswers = "Proper Answers";
     public const string Termination = "Termination";

@@ -6,7 +6,7 @@ namespace ActorLab.Exercises;
 /// <param name="Name">By which the task's judge breaks it.</param>
 /// <param name="Claim">One sentence.</param>
 /// <param name="Covers">What must have happened for it to be tested.</param>
-internal sealed record Rule(string Name, string Claim, Coverage Covers);
+public sealed record Rule(string Name, string Claim, Coverage Covers);
 
 /// <summary>The events that test the tasks' rules, as far as the contracts of a solution's state show them.</summary>
 internal static class RuleEvidence

@@ -6,7 +6,7 @@ namespace ActorLab.Exercises;
 /// <summary>A student's roles in the scenarios of a task. The roles are all that comes from the student.</summary>
 /// <param name="Task">The task.</param>
 /// <param name="RoleAt">Given an address and all addresses, returns the role that runs there.</param>
-internal sealed record Submission(ExerciseTask Task, Func<Address, Seq<Address>, RoleBinding> RoleAt)
+public sealed record Submission(ExerciseTask Task, Func<Address, Seq<Address>, RoleBinding> RoleAt)
 {
     private const int MaxStateLength = 300;
 
@@ -69,7 +69,7 @@ internal sealed record Submission(ExerciseTask Task, Func<Address, Seq<Address>,
             }
         }
 
-        return DerivedCodec.WhyNot(scenario);
+        return scenario.WhyNotEncodable();
     }
 
     private static Seq<Fact> Inspect(object state) => [new("state", SafeText.Shorten(Canonical.Text(state), MaxStateLength))];

@@ -7,7 +7,7 @@ using ActorLab.Algorithms.Transactions;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>The experiments that algorithms bring.</summary>
 internal static class AlgorithmExperiments

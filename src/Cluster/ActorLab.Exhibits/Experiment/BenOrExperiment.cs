@@ -1,14 +1,16 @@
 using System.CommandLine;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using static System.FormattableString;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary><c>lab experiment ben-or</c>.</summary>
 internal sealed class BenOrExperiment : IExperiment
 {
-    private readonly Option<int> _runs = Switches.Number("--runs", "Seeds for each size and scheduler", 10_000, 1, 1_000_000);
-    private readonly Option<int> _seed = Switches.Number("--seed", "The first seed", 1, 0, int.MaxValue);
+    private readonly Option<int> _runs = Switches.Number("--runs", "Runs for each size and scheduler", 10_000, 1, 1_000_000);
+    private readonly Option<int> _seed = Switches.Number("--seed", "The seed of the first run", 1, 0, int.MaxValue);
 
     public string Name => "ben-or";
 
@@ -20,7 +22,7 @@ internal sealed class BenOrExperiment : IExperiment
     {
         var (runs, seed) = (given.GetValue(_runs), given.GetValue(_seed));
         var sizes = Enumerable.Range(2, 8).Select(n => Measure(n, seed, runs, stopped)).ToList();
-        output.Line($"Rounds until all have decided, from the inputs 0, 1, 0, 1 and so on; {Counted.Of(runs, "seed")} for each figure.");
+        output.Line($"Rounds until all have decided, from the inputs 0, 1, 0, 1 and so on; {Counted.Of(runs, "run")} for each figure.");
         output.Table(
             [.. Seq.Of("n", "t", "random mean", "random max", "adversary mean", "adversary max", "1 + 2^(n-1)").Select(Column.Right)],
             sizes.Select(IReadOnlyList<Cell> (size) => [size.N, size.T, .. CellsOf(size.Random), .. CellsOf(size.Adversary), size.WorstCase]));

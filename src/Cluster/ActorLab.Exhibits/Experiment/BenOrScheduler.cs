@@ -3,7 +3,7 @@ using ActorLab.Algorithms.Consensus;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>
 /// Runs protocol A step by step, choosing which N - t messages each process hears. What the process makes of them is asked of

@@ -1,8 +1,10 @@
 using System.CommandLine;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary><c>lab experiment cap</c>: the proof, then one workload and one cut for all stores at the same time.</summary>
 internal sealed class CapExperiment : IExperiment
@@ -46,7 +48,7 @@ internal sealed class CapExperiment : IExperiment
         var sides = Sides.Of(await lab.LeaderFirst(stopped).ConfigureAwait(false));
         output.Line("The measurement", Tone.Strong);
         output.Line($"Each store gets {rate} updates a second (seed {seed}): read a cart, add an item. A call may take {Durations.Format(Timeout)}.");
-        output.Line($"The cut is {sides}; {sides.Minority[0]} leads Raft at the start. The quorum store has N={replicas}.");
+        output.Line($"The partition is {sides}; {sides.Minority[0]} leads Raft at the start. The quorum store has N={replicas}.");
         var load = new CartLoad(stores, sides, rate, seed, stopped);
         var cut = await Drive(lab, load, sides, given.GetValue(_seconds), output, stopped).ConfigureAwait(false);
         var figures = await Task.WhenAll(stores.Select(async (store, i) =>
@@ -74,7 +76,7 @@ internal sealed class CapExperiment : IExperiment
 
     private static async Task<Band> Drive(ExperimentLab lab, CartLoad load, Sides sides, int seconds, ExperimentOutput output, CancellationToken stopped)
     {
-        Begin("before the cut");
+        Begin("before the partition");
         await load.RunFor(seconds / 2).ConfigureAwait(false);
         await lab.Cut(sides, stopped).ConfigureAwait(false);
         var from = load.Now;

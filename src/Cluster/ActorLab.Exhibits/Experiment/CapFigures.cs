@@ -1,7 +1,7 @@
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>An update and what became of it.</summary>
 /// <param name="At">When it began, in seconds.</param>
@@ -50,7 +50,7 @@ internal sealed record SideFigures(Side Side, int Attempted, int Answered, int R
 }
 
 /// <summary>What a cut did to one store. The verdict is on its whole history, both sides together.</summary>
-internal sealed record CapFigures(string Store, LinearizabilityVerdict Verdict, IReadOnlyList<SideFigures> Sides, IReadOnlyList<CapSample> Samples)
+internal sealed record CapFigures(string Store, VerdictKind Verdict, IReadOnlyList<SideFigures> Sides, IReadOnlyList<CapSample> Samples)
 {
     private static readonly LinearizabilityOptions Limits = new() { TimeLimit = TimeSpan.FromSeconds(20) };
 
@@ -61,14 +61,14 @@ internal sealed record CapFigures(string Store, LinearizabilityVerdict Verdict, 
             var (attempted, failed) = (Sides.Sum(side => side.Attempted), Sides.Sum(side => side.Attempted - side.Answered));
             var gaveUp = (failed > 0, Verdict) switch
             {
-                (true, LinearizabilityVerdict.NotLinearizable) => "consistency and some availability",
-                (false, LinearizabilityVerdict.NotLinearizable) => "consistency",
+                (true, VerdictKind.Violated) => "consistency and some availability",
+                (false, VerdictKind.Violated) => "consistency",
                 (true, _) => "availability",
                 _ => "nothing that this run could show",
             };
             var answers = failed == 0 ? $"all {attempted} updates"
                 : string.Join(" and ", Sides.Select(side => $"{side.Answered} of {side.Attempted} updates on the {CapView.NameOf(side.Side)} side"));
-            return $"It gave up {gaveUp}: during the cut it answered {answers}, with {Counted.Of(Sides.Sum(side => side.StaleReads), "stale read")} "
+            return $"It gave up {gaveUp}: during the partition it answered {answers}, with {Counted.Of(Sides.Sum(side => side.StaleReads), "stale read")} "
                 + $"and {Counted.Of(Sides.Sum(side => side.LostUpdates), "lost update")}.";
         }
     }

@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>What one store answered in the proof.</summary>
 internal sealed record ProofResult(string Store, string Write, string Read)

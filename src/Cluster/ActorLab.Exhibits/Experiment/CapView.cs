@@ -1,7 +1,8 @@
 using ActorLab.Checking;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>The table and the plots of <see cref="CapExperiment"/>.</summary>
 internal static class CapView
@@ -22,7 +23,7 @@ internal static class CapView
                 Harm(side.StaleReads), Harm(side.LostUpdates),
                 side.RecoverySeconds is { } seconds ? FormattableString.Invariant($"{seconds:0.0} s") : Cell.Bad("not seen"), VerdictOf(store.Verdict),
             })));
-        output.Line("Counts are of updates during the cut. Recovery: from the heal until updates get fresh answers again.", Tone.Dim);
+        output.Line("Counts are of updates during the partition. Recovery: from the heal until updates get fresh answers again.", Tone.Dim);
         foreach (var warning in Warnings(stores, cut))
         {
             output.Line(warning, Tone.Warn);
@@ -34,12 +35,12 @@ internal static class CapView
         var samples = stores.SelectMany(store => store.Samples).ToList();
         if (samples.Exists(one => one.Ended < cut.From && one.Outcome != Outcome.Ok))
         {
-            yield return "Some updates failed even before the cut, so not every failure in these figures is due to it.";
+            yield return "Some updates failed even before the partition, so not every failure in these figures is due to it.";
         }
 
         if (Percentiles.Of(samples.Where(one => one.At < cut.From).Select(one => one.Millis)).Median > BusyMillis)
         {
-            yield return $"Most updates took over {BusyMillis} ms even before the cut: this machine is busy. "
+            yield return $"Most updates took over {BusyMillis} ms even before the partition: this machine is busy. "
                 + "Try a lower --rate or fewer --nodes.";
         }
     }
@@ -59,7 +60,7 @@ internal static class CapView
                 Cell.Strong(store.Store), NameOf(side), cut.Attempted, cut.Answered, Harm(cut.Refused), Harm(cut.Unknown), Harm(cut.StaleReads),
                 (double)recent.Count / CartLoad.RoundSeconds, recent.Count == 0 ? Cell.Dim("-") : Math.Round(Percentiles.Of(recent.Select(one => one.Millis)).Median),
             });
-        output.Line($"Counts are of the cut; rate and latency, of the last {CartLoad.RoundSeconds} s. Lost updates and verdicts come at the end.", Tone.Dim);
+        output.Line($"Counts are of the partition; rate and latency, of the last {CartLoad.RoundSeconds} s. Lost updates and verdicts come at the end.", Tone.Dim);
     }
 
     /// <summary>All stores share their axes, so that they can be compared.</summary>
@@ -96,10 +97,10 @@ internal static class CapView
 
     private static Cell Harm(int count) => count == 0 ? count : Cell.Bad(count);
 
-    private static Cell VerdictOf(LinearizabilityVerdict verdict) => verdict switch
+    private static Cell VerdictOf(VerdictKind verdict) => verdict switch
     {
-        LinearizabilityVerdict.Linearizable => Cell.Good("yes"),
-        LinearizabilityVerdict.NotLinearizable => Cell.Bad("no"),
+        VerdictKind.Holds => Cell.Good("yes"),
+        VerdictKind.Violated => Cell.Bad("no"),
         _ => Cell.Warn("undecided"),
     };
 }

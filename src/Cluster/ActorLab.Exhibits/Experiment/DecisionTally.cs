@@ -3,13 +3,13 @@ using ActorLab.Algorithms.Pbft;
 using ActorLab.Algorithms.Raft;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>A node's decision, in words, and the length of the longest chain of messages between nodes that led to it.</summary>
-internal sealed record NodeDecision(string Words, int Delays);
+public sealed record NodeDecision(string Words, int Delays);
 
 /// <summary>Counts the messages between nodes and notes the decisions, in the turns of a run.</summary>
-internal sealed partial class DecisionTally(Scenario scenario)
+public sealed partial class DecisionTally(Scenario scenario)
 {
     /// <summary>The value that the requests in <c>protocols.json</c> write to a replicated store.</summary>
     private const string Written = "blue";

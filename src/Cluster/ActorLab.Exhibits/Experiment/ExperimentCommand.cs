@@ -1,10 +1,12 @@
 using System.CommandLine;
 using System.Text.Json;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>One subcommand of <c>lab experiment</c>.</summary>
 internal interface IExperiment
@@ -48,13 +50,13 @@ internal sealed record Findings(object Figures, IReadOnlyList<Panel> Panels)
 internal sealed record Panel(string Title, string Sentence, IReadOnlyList<Plot> Plots);
 
 /// <summary><c>lab experiment</c>.</summary>
-internal static class ExperimentCommand
+public static class ExperimentCommand
 {
     /// <inheritdoc cref="AlgorithmExperiments.Of" path="/exception" />
     public static Command Build(AlgorithmSet algorithms, StartLab start, Func<PbmIo> openIo)
     {
         var command = new Command(
-            "experiment", "Run a measurement that an algorithm brings, such as what a theorem means for real stores.");
+            "experiment", "Measure what a theorem means in practice, such as CAP for real stores.");
         var experiments = AlgorithmExperiments.Of(algorithms.All);
         foreach (var experiment in experiments)
         {

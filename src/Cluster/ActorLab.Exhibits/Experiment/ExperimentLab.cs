@@ -1,8 +1,10 @@
 using System.CommandLine;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>A temporary lab on which Raft, the CRDTs and the quorum store run side by side.</summary>
 internal sealed class ExperimentLab : IAsyncDisposable

@@ -2,9 +2,11 @@ using System.CommandLine;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>One of an algorithm's <see cref="Algorithm.Experiments"/>. Its code is a user's, so its mistakes become sentences.</summary>
 internal sealed partial class OwnExperiment : IExperiment

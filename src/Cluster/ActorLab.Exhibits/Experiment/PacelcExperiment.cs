@@ -2,9 +2,11 @@ using System.Collections.Concurrent;
 using System.CommandLine;
 using System.Diagnostics;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>
 /// <c>lab experiment pacelc</c>. One call is under way at a time, and the levels take turns, so that they do not delay each other

@@ -1,4 +1,4 @@
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>A write and a read through one node. It is stale if a read through another node, right after the write, missed it.</summary>
 internal sealed record PacelcSample(double At, int LinkMillis, double ReadMillis, double WriteMillis, bool IsStale);

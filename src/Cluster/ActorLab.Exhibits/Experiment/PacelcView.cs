@@ -1,7 +1,8 @@
 using System.Globalization;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>The table and the plots of <see cref="PacelcExperiment"/>.</summary>
 internal static class PacelcView

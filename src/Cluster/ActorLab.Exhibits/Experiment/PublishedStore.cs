@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>A store's choices according to Abadi, Consistency Tradeoffs in Modern Distributed Database System Design, 2012.</summary>
 internal sealed record PublishedStore(string Store, string Class)

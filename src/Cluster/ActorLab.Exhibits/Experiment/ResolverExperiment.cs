@@ -1,9 +1,11 @@
 using System.CommandLine;
 using System.Diagnostics;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>
 /// <c>lab experiment resolver</c>. Each strategy meets each cut in a fresh cluster of five, in which n1 is the oldest member.
@@ -41,7 +43,7 @@ internal sealed class ResolverExperiment : IExperiment
         var (cuts, results) = (Chosen(_cut, Cuts.Keys), new List<Result>());
         foreach (var (strategy, cut) in Chosen(_strategy, Strategies).SelectMany(_ => cuts, (strategy, cut) => (strategy, cut)))
         {
-            output.Progress($"{strategy} under the cut {Cuts[cut].Shown}");
+            output.Progress($"{strategy} under the partition {Cuts[cut].Shown}");
             results.Add(await Measure(strategy, cut, start, stopped).ConfigureAwait(false));
         }
 
@@ -49,7 +51,8 @@ internal sealed class ResolverExperiment : IExperiment
             ["survivors", .. cuts.Select(cut => (Column)$"cut {Cuts[cut].Shown}")],
             results.GroupBy(one => one.Strategy).Select(IReadOnlyList<Cell> (row) => [Cell.Strong(row.Key), .. row.Select(CellOf)]));
         output.Line(
-            "n1 is the oldest member, and the static quorum is 3. The time runs from the cut until the cluster has settled.", Tone.Dim);
+            "n1 is the oldest member, and the static quorum is 3. The time runs from the partition until the cluster has settled.",
+            Tone.Dim);
         return new Findings(new { results }, []);
     }
 

@@ -2,15 +2,17 @@ using System.CommandLine;
 using ActorLab.Algorithms.BenOr;
 using ActorLab.Algorithms.Meetings;
 using ActorLab.Algorithms.SharedCoin;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using static System.FormattableString;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary><c>lab experiment shared-coin</c>: Ben-Or under the same schedulers, with local coins and with the shared one.</summary>
 internal sealed class SharedCoinExperiment : IExperiment
 {
-    private readonly Option<int> _runs = Switches.Number("--runs", "Seeds for each size, coin and scheduler", 200, 1, 100_000);
+    private readonly Option<int> _runs = Switches.Number("--runs", "Runs for each size, coin and scheduler", 200, 1, 100_000);
     private readonly Option<int> _largest = Switches.Number("--tolerate", "The largest t; there are 3t + 1 processes", 3, 1, 5);
 
     public string Name => "shared-coin";
@@ -28,7 +30,7 @@ internal sealed class SharedCoinExperiment : IExperiment
             select new Row(
                 isAdversary ? "adversary" : "random", (3 * t) + 1, t,
                 Measure(t, isShared: false, isAdversary, runs, stopped), Measure(t, isShared: true, isAdversary, runs, stopped))).ToList();
-        output.Line($"Means until all have decided, from the inputs 0, 1, 0, 1 and so on; {Counted.Of(runs, "seed")} for each figure.");
+        output.Line($"Means until all have decided, from the inputs 0, 1, 0, 1 and so on; {Counted.Of(runs, "run")} for each figure.");
         output.Table(
             ["scheduler", .. Seq.Of("n", "t", "local rounds", "shared rounds", "local messages", "shared messages").Select(Column.Right)],
             rows.Select(IReadOnlyList<Cell> (row) =>

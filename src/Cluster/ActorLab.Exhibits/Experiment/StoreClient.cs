@@ -4,9 +4,10 @@ using System.Net;
 using System.Text.Json.Nodes;
 using ActorLab.Cluster.Crdt;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <param name="Outcome">How the call ended.</param>
 /// <param name="Items">What a read found.</param>

@@ -4,7 +4,7 @@ using ActorLab.Algorithms.SharedCoin;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <param name="Rounds">The round in which the last process decided.</param>
 /// <param name="Messages">How many were sent.</param>

@@ -3,7 +3,7 @@ using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>A game of tokens as it stands in a file.</summary>
 internal sealed record Game(string Name, Map<NodeId, long> Tokens, Seq<string> Links, Seq<string> Events, Seq<int> Delays)

@@ -6,10 +6,10 @@ using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Console;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary><c>lab replay-game</c>.</summary>
-internal static class ReplayGameCommand
+public static class ReplayGameCommand
 {
     private static readonly Argument<string> FilePath = new("file") { Description = "The games: delays, and cases with tokens, links and events (docs/algorithms/chandy-lamport.md)" };
 

@@ -3,13 +3,14 @@ using System.CommandLine.Invocation;
 using System.Text;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab.Experiment;
+using ActorLab.Exhibits.Experiment;
+using ActorLab.Workbench;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>Runs a lesson's <c>lab</c> commands in this process, for the playground.</summary>
-internal static class InProcessLab
+public static class InProcessLab
 {
     /// <returns>Its lines with its exit code, and the file of the violation that it has found, if any.</returns>
     /// <exception cref="BadInput">The command refuses its arguments.</exception>

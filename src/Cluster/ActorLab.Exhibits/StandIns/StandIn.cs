@@ -1,10 +1,10 @@
 using ActorLab.Core;
 
-namespace ActorLab.Cluster;
+namespace ActorLab.Cluster.Crdt;
 
 /// <summary>
-/// Declares the playground's commands for roles that stand in for Akka's own actors. It is outside their folder because the playground
-/// compiles a reader's copy of that folder, which cannot see the internals of Core.
+/// Declares the playground's commands for roles that stand in for Akka's own actors. It is outside their folder because a saved spec
+/// compiles a reader's copy of that folder against the public API, which lacks these members.
 /// </summary>
 internal static class StandIn
 {

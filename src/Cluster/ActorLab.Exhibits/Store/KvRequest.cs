@@ -8,10 +8,9 @@ using ActorLab.Core;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>Reads the requests of the key-value API. What makes no sense is a <see cref="FormatException"/> with a sentence.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class KvRequest
 {
     public static readonly TimeSpan DefaultLimit = OperationsApi.DefaultLimit;

@@ -7,10 +7,9 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>The key-value API on a node's control port, behind its token check.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class KvRoutes
 {
     /// <summary>

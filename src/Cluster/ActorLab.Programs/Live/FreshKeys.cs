@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Programs;
 
@@ -9,7 +9,7 @@ namespace ActorLab.Programs;
 /// Hands out ranges of keys that the nodes have not seen. A file beside their folders remembers the next one for as long as these hold
 /// data. Safe for any thread.
 /// </summary>
-internal sealed class FreshKeys
+public sealed class FreshKeys
 {
     /// <summary>A number from here on that is sent by hand is so far away that no range is skipped for it.</summary>
     private const long FarAway = 1_000_000_000;

@@ -8,7 +8,7 @@ namespace ActorLab.Programs;
 /// Keeps the messages between nodes while time is held, and lets each go when the lab's conductor says so. A program has no turns that
 /// the lab could see, so a step is a message that arrives, and what its receiver writes in the next moment. Safe for any thread.
 /// </summary>
-internal sealed class HeldMessages
+public sealed class HeldMessages
 {
     /// <summary>For each receiver. Timers go on, so a node that retries never stops sending.</summary>
     public const int MaxMessages = 500;

@@ -2,14 +2,14 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using Serilog;
 
 namespace ActorLab.Programs;
 
 /// <summary>A user's program on the nodes of <c>lab up</c>. Its workload is the lab's one scenario.</summary>
-internal sealed class LivePrograms(UserProgram program, ProgramWorkload workload, Latency latency) : IPipedNodes
+public sealed class LivePrograms(UserProgram program, ProgramWorkload workload, Latency latency) : IPipedNodes
 {
     public const string RealTimers =
         "The programs' own timers keep real time and cannot be slowed: only messages between nodes wait.";

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
@@ -63,7 +65,7 @@ internal sealed class LoadStretch
         [
             .. claims.Where(claim => claim.IsOfAnyMoment).Select(claim => ProgramJudges.Judge(claim, history, stopped)),
             .. claims.Select(claim => claim.Early).OfType<Claim>().Select(part => ProgramJudges.Judge(part, history, stopped))
-                .Where(finding => finding.Verdict == RunVerdict.Broken),
+                .Where(finding => finding.Verdict == VerdictKind.Violated),
         ];
     }
 

@@ -1,10 +1,10 @@
 using ActorLab.Cluster;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Programs;
 
 /// <summary>What each node has logged and done wrong, in the files that <c>log tail</c> reads. Safe for any thread.</summary>
-internal sealed class NodeDiaries : IDisposable
+public sealed class NodeDiaries : IDisposable
 {
     private const int MaxMishaps = 8;
 

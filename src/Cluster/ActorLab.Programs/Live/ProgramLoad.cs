@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using ActorLab.Checking;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 using Serilog;
 
 namespace ActorLab.Programs;
@@ -13,9 +15,9 @@ namespace ActorLab.Programs;
 /// has no data of others. Judges that need final reads get them once the load has stopped and the nodes have had time to settle. What
 /// was broken once stays broken. Safe for any thread.
 /// </summary>
-internal sealed class ProgramLoad : IAsyncDisposable
+public sealed class ProgramLoad : IAsyncDisposable
 {
-    private const string NoLoad = "It is judged on the steady load's operations.";
+    private const string NoLoad = "It is checked on the steady load's operations.";
     private const string NoKeys = "The counter may have additions that are not in the load's history: lab up --fresh starts anew.";
     private const string Interrupted = "A request by hand or a fault got in the way of the final reads: start the load again.";
 
@@ -50,7 +52,7 @@ internal sealed class ProgramLoad : IAsyncDisposable
         _keys = keys;
         foreach (var claim in ProgramJudges.ClaimsOf(programs.Workload))
         {
-            _claims[claim.Name] = new RunFinding(claim.Name, Basis.Clients, RunVerdict.NotReached, NoLoad);
+            _claims[claim.Name] = new RunFinding(claim.Name, Basis.Clients, VerdictKind.NotJudged, NoLoad);
         }
 
         _running = KeepUp();
@@ -158,8 +160,8 @@ internal sealed class ProgramLoad : IAsyncDisposable
             }
             catch (Exception e) when (e is not OperationCanceledException)
             {
-                _log.Error(e, "The load's history could not be judged");
-                Amend(_ => true, $"The judge failed ({e.Message}).");
+                _log.Error(e, "The load's history could not be checked");
+                Amend(_ => true, $"The checker failed ({e.Message}).");
             }
 
             took = Stopwatch.GetElapsedTime(began);
@@ -194,7 +196,7 @@ internal sealed class ProgramLoad : IAsyncDisposable
                 Record(stretch, stopped => stretch.JudgeWhole(history, stopped));
                 if (stretch.SilentIn(history) is { } silent)
                 {
-                    Amend(finding => finding.Verdict == RunVerdict.Holds, $"{silent} did not answer its final read, so it may be stuck.");
+                    Amend(finding => finding.Verdict == VerdictKind.Holds, $"{silent} did not answer its final read, so it may be stuck.");
                 }
 
                 _settledAt = before.Events;
@@ -235,12 +237,12 @@ internal sealed class ProgramLoad : IAsyncDisposable
         var moved = stretch.Keys is { HasKeys: true, First: > 0 and var first } ? $" The nodes know its key or element 0 as {first}." : "";
         lock (_lock)
         {
-            foreach (var finding in findings.Where(one => _claims[one.Name].Verdict != RunVerdict.Broken))
+            foreach (var finding in findings.Where(one => _claims[one.Name].Verdict != VerdictKind.Violated))
             {
                 _claims[finding.Name] = finding with
                 {
-                    At = finding is { Verdict: RunVerdict.Broken, At: { } at } ? stretch.Clients.Began + at : now,
-                    Sentence = finding.Sentence + (finding.Verdict == RunVerdict.Broken ? moved : ""),
+                    At = finding is { Verdict: VerdictKind.Violated, At: { } at } ? stretch.Clients.Began + at : now,
+                    Sentence = finding.Sentence + (finding.Verdict == VerdictKind.Violated ? moved : ""),
                     Evidence = null,
                 };
             }
@@ -254,9 +256,9 @@ internal sealed class ProgramLoad : IAsyncDisposable
     {
         lock (_lock)
         {
-            foreach (var finding in _claims.Values.Where(one => one.Verdict != RunVerdict.Broken).Where(which).ToList())
+            foreach (var finding in _claims.Values.Where(one => one.Verdict != VerdictKind.Violated).Where(which).ToList())
             {
-                _claims[finding.Name] = new RunFinding(finding.Name, Basis.Clients, RunVerdict.Undecided, why);
+                _claims[finding.Name] = new RunFinding(finding.Name, Basis.Clients, VerdictKind.Undecided, why);
             }
         }
     }

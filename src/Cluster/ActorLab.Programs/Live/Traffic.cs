@@ -8,7 +8,7 @@ using ActorLab.Core;
 namespace ActorLab.Programs;
 
 /// <summary>Counts each party's messages, and samples them for the live page. Safe for any thread.</summary>
-internal sealed class Traffic
+public sealed class Traffic
 {
     /// <summary>As many as the page has symbols for. A program that makes up types must not fill the memory.</summary>
     private const int MaxKinds = 40;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
@@ -9,10 +9,10 @@ namespace ActorLab.Programs;
 /// <param name="At">The time of its end.</param>
 /// <param name="Bin">The program, as it was named.</param>
 /// <param name="Remark">Its figures, or why it failed.</param>
-internal sealed record ChallengeAttempt(bool IsPassed, DateTimeOffset At, string Bin, string Remark);
+public sealed record ChallengeAttempt(bool IsPassed, DateTimeOffset At, string Bin, string Remark);
 
 /// <summary>Keeps the last attempts. Each challenge has its own file, so that two can run at the same time.</summary>
-internal sealed class AttemptStore(string store)
+public sealed class AttemptStore(string store)
 {
     private const long MaxBytes = 1 << 20;
 

@@ -6,7 +6,7 @@ namespace ActorLab.Programs;
 /// <param name="Name">Such as <c>3d</c>.</param>
 /// <param name="Title">What it is about.</param>
 /// <param name="Runs">The flags of each run that must be valid.</param>
-internal sealed record Challenge(string Name, string Title, params string[] Runs)
+public sealed record Challenge(string Name, string Title, params string[] Runs)
 {
     private const string Partitions = " --nemesis partition";
     private const string FiveNodes = "-w broadcast --node-count 5 --time-limit 20 --rate 10";

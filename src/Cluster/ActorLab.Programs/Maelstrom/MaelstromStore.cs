@@ -3,7 +3,7 @@ using System.Globalization;
 namespace ActorLab.Programs;
 
 /// <summary>Maelstrom's folders: <c>store/WORKLOAD/TIME</c>, and links to the last run.</summary>
-internal static class MaelstromStore
+public static class MaelstromStore
 {
     /// <summary>
     /// Makes the folder of a run. The links point to it from now on, so that the logs of a run that never began are found too.

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Programs;
 
 /// <summary>The bodies of the messages that the lab itself reads and writes, as a client or a service.</summary>
-internal static class Bodies
+public static class Bodies
 {
     public static readonly JsonSerializerOptions Options = new()
     {

@@ -1,12 +1,12 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Programs;
 
 /// <summary>The clients' end of the network: numbers their requests, and matches the answers. Safe for any thread.</summary>
-internal sealed class ClientDesk(Router router)
+public sealed class ClientDesk(Router router)
 {
     private readonly ConcurrentDictionary<string, long> _numbers = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<(Party Client, long Number), TaskCompletionSource<byte[]>> _open = [];

@@ -3,7 +3,7 @@ using ActorLab.Cluster;
 namespace ActorLab.Programs;
 
 /// <summary>The messages for one node or service, in the order of their due times. One thread takes them.</summary>
-internal sealed class Inbox
+public sealed class Inbox
 {
     private readonly PriorityQueue<Parcel, (long Due, long Place)> _waiting = new();
     private long _places;
@@ -88,4 +88,4 @@ internal sealed class Inbox
 /// <param name="Message">What waits.</param>
 /// <param name="Due">In microseconds since the Unix epoch.</param>
 /// <param name="WasHeld">Somebody held it, and has let it go.</param>
-internal readonly record struct Parcel(Message Message, long Due, bool WasHeld = false);
+public readonly record struct Parcel(Message Message, long Due, bool WasHeld = false);

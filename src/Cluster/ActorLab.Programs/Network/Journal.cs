@@ -12,7 +12,7 @@ namespace ActorLab.Programs;
 /// <param name="To">The receiver; null for a line of a log.</param>
 /// <param name="Message">Its id.</param>
 /// <param name="Bytes">The start of the type and the body that are sent, of a line, or of the reason for a drop.</param>
-internal readonly record struct JournalEntry(long At, TraceKind Kind, Party From, Party? To, long Message, ReadOnlyMemory<byte> Bytes)
+public readonly record struct JournalEntry(long At, TraceKind Kind, Party From, Party? To, long Message, ReadOnlyMemory<byte> Bytes)
 {
     public string Text => Encoding.UTF8.GetString(Bytes.Span) + (Bytes.Length == Journal.MaxTextBytes ? "…" : "");
 }
@@ -21,7 +21,7 @@ internal readonly record struct JournalEntry(long At, TraceKind Kind, Party From
 /// What a report draws from, in bounded memory: when it is full, it forgets the middle of the run, and keeps its start and its end. Texts
 /// lie in large arrays, so that the collector has nothing to copy. Safe for any thread.
 /// </summary>
-internal sealed class Journal
+public sealed class Journal
 {
     public const int MaxTextBytes = 240;
 

@@ -1,6 +1,6 @@
 namespace ActorLab.Programs;
 
-internal enum LatencyShape
+public enum LatencyShape
 {
     Constant,
     Uniform,
@@ -8,7 +8,7 @@ internal enum LatencyShape
 }
 
 /// <summary>How long a message takes unless a client is at one end.</summary>
-internal sealed record Latency(TimeSpan Mean, LatencyShape Shape = LatencyShape.Constant)
+public sealed record Latency(TimeSpan Mean, LatencyShape Shape = LatencyShape.Constant)
 {
     public static readonly Latency None = new(TimeSpan.Zero);
 

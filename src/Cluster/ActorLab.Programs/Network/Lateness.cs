@@ -1,7 +1,7 @@
 namespace ActorLab.Programs;
 
 /// <summary>How long after their due times messages were handed over. Safe for any thread.</summary>
-internal sealed class Lateness
+public sealed class Lateness
 {
     private const int StepMicros = 100;
 

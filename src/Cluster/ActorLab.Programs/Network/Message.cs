@@ -10,7 +10,7 @@ namespace ActorLab.Programs;
 /// <param name="To">Its receiver.</param>
 /// <param name="Type">That of its body; empty if it has none.</param>
 /// <param name="Body">JSON in UTF-8, as its sender wrote it.</param>
-internal sealed record Message(long Id, Party From, Party Source, Party To, string Type, byte[] Body)
+public sealed record Message(long Id, Party From, Party Source, Party To, string Type, byte[] Body)
 {
     /// <summary>What it costs to keep one, beside its body.</summary>
     private const int Overhead = 128;

@@ -5,4 +5,4 @@ namespace ActorLab.Programs;
 /// <param name="ClientsReceived">The same.</param>
 /// <param name="ServersSent">All others, those of services included.</param>
 /// <param name="ServersReceived">The same.</param>
-internal readonly record struct NetCounts(long ClientsSent, long ClientsReceived, long ServersSent, long ServersReceived);
+public readonly record struct NetCounts(long ClientsSent, long ClientsReceived, long ServersSent, long ServersReceived);

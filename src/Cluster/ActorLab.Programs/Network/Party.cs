@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace ActorLab.Programs;
 
-internal enum PartyKind
+public enum PartyKind
 {
     Node,
     Service,
@@ -10,7 +10,7 @@ internal enum PartyKind
 }
 
 /// <summary>One who has a name on the network.</summary>
-internal sealed class Party(string name, PartyKind kind)
+public sealed class Party(string name, PartyKind kind)
 {
     public string Name => name;
 

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Text;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Programs;
 
@@ -15,7 +15,7 @@ namespace ActorLab.Programs;
 /// deadlock two nodes that write before they read. Texts are kept in large arrays, because many long-lived objects would add pauses of
 /// the collector to the latencies.
 /// </remarks>
-internal sealed class Router(Latency latency, long seed)
+public sealed class Router(Latency latency, long seed)
 {
     public const string LinkIsCut = "the link is cut";
 

@@ -3,7 +3,7 @@ using ActorLab.Cluster;
 namespace ActorLab.Programs;
 
 /// <summary>From harmless to worst.</summary>
-internal enum MishapKind
+public enum MishapKind
 {
     /// <summary>Worth knowing, but no verdict.</summary>
     Warning,
@@ -16,7 +16,7 @@ internal enum MishapKind
 }
 
 /// <summary>Something that a program did wrong, as a sentence.</summary>
-internal sealed record Mishap(MishapKind Kind, string Node, string Sentence)
+public sealed record Mishap(MishapKind Kind, string Node, string Sentence)
 {
     /// <summary>In microseconds since the Unix epoch.</summary>
     public long At { get; } = TraceRing.Now;

@@ -1,6 +1,7 @@
 using System.Text;
+using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Programs;
 

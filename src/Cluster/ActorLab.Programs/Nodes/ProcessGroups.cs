@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using ActorLab.Lab;
+using ActorLab.Cluster;
+using ActorLab.Controller;
 
 namespace ActorLab.Programs;
 

@@ -2,15 +2,15 @@ using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Text.Json.Nodes;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Programs;
 
 /// <summary>
 /// The processes of a user's program, the services, and the network between them. A supervisor says when nodes start and end.
 /// </summary>
-internal sealed class ProgramCluster : IDisposable
+public sealed class ProgramCluster : IDisposable
 {
     private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
 
@@ -74,7 +74,7 @@ internal sealed class ProgramCluster : IDisposable
             Router.Open(node);
             var ready = Initialize(node, process.Task, gone.Token);
             process.SetResult(new ProgramProcess(
-                started, node, Router, new NodeOutput(node, Router, Clients, Note), log, () => Lab.ChildProcesses.End(started), ended));
+                started, node, Router, new NodeOutput(node, Router, Clients, Note), log, () => Cluster.ChildProcesses.End(started), ended));
             _lives[name] = (process.Task.Result, ready, gone.Token);
             _ = Watch(node, process.Task.Result, ready, gone);
             return Task.FromResult<INodeProcess>(process.Task.Result);

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using ActorLab.Cluster;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Programs;
 

@@ -7,7 +7,7 @@ namespace ActorLab.Programs;
 /// <summary>What each node runs.</summary>
 /// <param name="Path">The full path of an executable file.</param>
 /// <param name="Arguments">The same for all nodes.</param>
-internal sealed record UserProgram(string Path, IReadOnlyList<string> Arguments)
+public sealed record UserProgram(string Path, IReadOnlyList<string> Arguments)
 {
     private const UnixFileMode Executable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
@@ -25,7 +25,7 @@ internal sealed record UserProgram(string Path, IReadOnlyList<string> Arguments)
         return why is null ? new UserProgram(path, arguments) : throw new BadInput(why);
     }
 
-    private static string ShellWord(string path) => Lab.ShellWord.Of(SafeText.Shorten(path, 300));
+    private static string ShellWord(string path) => Workbench.ShellWord.Of(SafeText.Shorten(path, 300));
 
     /// <summary>The system's own complaints about a script's first line name a file that is there.</summary>
     private static string? WhyNotAScript(string path, string shown)

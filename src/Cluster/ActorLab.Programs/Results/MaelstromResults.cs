@@ -1,6 +1,8 @@
 using System.Text;
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
@@ -44,7 +46,7 @@ internal sealed class MaelstromResults
             ["stats"] = Stats(),
             ["availability"] = new EdnMap
             {
-                ["valid?"] = Finding(ProgramJudges.Availability)?.Verdict != RunVerdict.Broken,
+                ["valid?"] = Finding(ProgramJudges.Availability)?.Verdict != VerdictKind.Violated,
                 ["ok-fraction"] = ProgramJudges.OkFraction(_result.History),
             },
             ["net"] = new EdnMap
@@ -58,7 +60,7 @@ internal sealed class MaelstromResults
             ["lab"] = _result.Findings.Where(one => !known.Contains(one.Name)).Select(one => new EdnMap
             {
                 ["name"] = one.Name,
-                ["verdict"] = new Keyword(one.Verdict == RunVerdict.NotReached ? "not-reached" : $"{one.Verdict}".ToLowerInvariant()),
+                ["verdict"] = new Keyword(one.Verdict == VerdictKind.NotJudged ? "not-reached" : one.Verdict.ToWord()),
                 ["sentence"] = one.Sentence,
             }),
             ["valid?"] = Validity(_result.Verdict),
@@ -77,8 +79,8 @@ internal sealed class MaelstromResults
         }
     });
 
-    private static object Validity(RunVerdict? verdict) =>
-        verdict switch { RunVerdict.Holds => true, RunVerdict.Broken => false, _ => new Keyword("unknown") };
+    private static object Validity(VerdictKind? verdict) =>
+        verdict switch { VerdictKind.Holds => true, VerdictKind.Violated => false, _ => new Keyword("unknown") };
 
     private void Write(TextWriter file, Action<StringBuilder, EdnMap> spell)
     {

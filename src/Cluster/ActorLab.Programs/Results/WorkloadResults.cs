@@ -1,6 +1,6 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
@@ -27,9 +27,9 @@ internal static class WorkloadResults
             KafkaWorkload => KafkaResults.Of(verdict, history),
             TxnWorkload => OfTransactions(verdict),
             LinKvWorkload => OfRegisters(verdict, history.Operations),
-            _ => new() { ["errors"] = verdict.Standing == HistoryStanding.Broken ? new[] { verdict.Sentence } : null },
+            _ => new() { ["errors"] = verdict.Kind == VerdictKind.Violated ? new[] { verdict.Sentence } : null },
         };
-        _ = verdict.Standing != HistoryStanding.Holds && results.TryAdd("explanation", verdict.Sentence);
+        _ = verdict.Kind != VerdictKind.Holds && results.TryAdd("explanation", verdict.Sentence);
         return results;
     }
 

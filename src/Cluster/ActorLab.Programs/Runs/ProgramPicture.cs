@@ -1,11 +1,11 @@
 using System.Text.RegularExpressions;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
 /// <summary>Entries of the journal as a space-time diagram.</summary>
-internal static partial class ProgramPicture
+public static partial class ProgramPicture
 {
     private const int RecentEntries = 1_200;
 

@@ -1,13 +1,15 @@
 using System.Collections.Concurrent;
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
 /// <summary>The processes of a user's program, as the runner sees them.</summary>
-internal sealed class ProgramRunNodes : IRunNodes, IAsyncDisposable
+public sealed class ProgramRunNodes : IRunNodes, IAsyncDisposable
 {
     public const string Protocol = "Protocol";
     public const string KeepRunning = "Nodes Keep Running";
@@ -99,8 +101,8 @@ internal sealed class ProgramRunNodes : IRunNodes, IAsyncDisposable
         ? [failure.Finding]
         :
         [
-            new(Protocol, Basis.Nodes, RunVerdict.Holds, "Each line that a node wrote was a message to somebody who exists."),
-            new(KeepRunning, Basis.Nodes, RunVerdict.Holds, "No process ended by itself."),
+            new(Protocol, Basis.Nodes, VerdictKind.Holds, "Each line that a node wrote was a message to somebody who exists."),
+            new(KeepRunning, Basis.Nodes, VerdictKind.Holds, "No process ended by itself."),
         ]);
 
     public async ValueTask DisposeAsync()
@@ -136,5 +138,5 @@ internal sealed class ProgramRunNodes : IRunNodes, IAsyncDisposable
     }
 
     private void Fail(string name, string node, long at, string sentence) =>
-        _failure.TrySetResult((new RunFinding(name, Basis.Nodes, RunVerdict.Broken, sentence) { At = at }, node));
+        _failure.TrySetResult((new RunFinding(name, Basis.Nodes, VerdictKind.Violated, sentence) { At = at }, node));
 }

@@ -1,5 +1,7 @@
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
@@ -14,7 +16,7 @@ internal static class ProgramVerdict
         result = workload.Options.JudgesSilence ? result : result with { Recovery = null };
 
         // What the clients missed after a node had exited or garbled its output would only hide that cause.
-        if (result.Findings.FirstOrDefault(one => one is { Basis: Basis.Nodes, Verdict: RunVerdict.Broken, At: not null }) is { } cause)
+        if (result.Findings.FirstOrDefault(one => one is { Basis: Basis.Nodes, Verdict: VerdictKind.Violated, At: not null }) is { } cause)
         {
             return result with { Findings = [.. result.Findings.Where(one => one == cause || BrokeBefore(one, cause.At))] };
         }
@@ -25,13 +27,13 @@ internal static class ProgramVerdict
             var cut = result.History.Operations.Where(one => one.Reason == RunClients.Abandoned).Min(one => one.CompletedAt);
             return result with
             {
-                Findings = [.. result.Findings.Where(one => one.Verdict != RunVerdict.Broken || BrokeBefore(one, cut ?? long.MaxValue))],
+                Findings = [.. result.Findings.Where(one => one.Verdict != VerdictKind.Violated || BrokeBefore(one, cut ?? long.MaxValue))],
             };
         }
 
         var findings = workload.Options.JudgesSilence
             ? result.Findings.Select(one => one.Name == Recovery.Name ? WithOnsets(one, result) : one)
-            : result.Findings.Where(one => one is not { Name: Recovery.Name, Verdict: RunVerdict.Holds } && !IsOfSilence(one))
+            : result.Findings.Where(one => one is not { Name: Recovery.Name, Verdict: VerdictKind.Holds } && !IsOfSilence(one))
                 .Select(BeyondMaelstrom);
         return result with
         {
@@ -45,7 +47,7 @@ internal static class ProgramVerdict
     public static IEnumerable<string> Remarks(RunResult result, ProgramWorkload workload)
     {
         var judged = Of(result, workload);
-        var deciding = judged.Failure ?? judged.Findings.FirstOrDefault(one => one.Verdict == RunVerdict.Undecided);
+        var deciding = judged.Failure ?? judged.Findings.FirstOrDefault(one => one.Verdict == VerdictKind.Undecided);
         if (deciding is not null && ProgramWorkload.IsBeyond(deciding.Name))
         {
             yield return "Maelstrom does not check this. Add --lenient to check only what Maelstrom checks.";
@@ -68,8 +70,8 @@ internal static class ProgramVerdict
     }
 
     /// <summary>Maelstrom does not ask a node to recover, so one that stays silent has not failed. It is not green either.</summary>
-    private static RunFinding BeyondMaelstrom(RunFinding finding) => finding is { Name: Recovery.Name, Verdict: RunVerdict.Broken }
-        ? finding with { Name = ProgramWorkload.Beyond(Recovery.Name), Verdict = RunVerdict.Undecided }
+    private static RunFinding BeyondMaelstrom(RunFinding finding) => finding is { Name: Recovery.Name, Verdict: VerdictKind.Violated }
+        ? finding with { Name = ProgramWorkload.Beyond(Recovery.Name), Verdict = VerdictKind.Undecided }
         : finding;
 
     private static bool IsOfSilence(RunFinding finding) => finding.Name is Silence.MostAnswered or Silence.FaultsStrike;
@@ -80,7 +82,7 @@ internal static class ProgramVerdict
         return recovery with { Sentence = $"{recovery.Sentence} {Silence.Tell(late)}".TrimEnd() };
     }
 
-    private static bool BrokeBefore(RunFinding finding, long? time) => finding.Verdict == RunVerdict.Broken && finding.At < time;
+    private static bool BrokeBefore(RunFinding finding, long? time) => finding.Verdict == VerdictKind.Violated && finding.At < time;
 
     /// <summary>
     /// Of a node that has fallen silent nothing is known, so the run is not green. Its last request counts only if no fault can be to
@@ -93,10 +95,10 @@ internal static class ProgramVerdict
         var silent = nodes.FirstOrDefault(asked => asked.Last() is var last
             && !asked.Any(one => one.CompletedAt >= last.InvokedAt && (one.Outcome == Outcome.Ok || one.Reply is not null)));
         var (verdict, sentence) = silent is not null
-            ? (RunVerdict.Undecided, $"{silent.Last().Reason} That was its last request, and no fault was in force, so it may be stuck. "
+            ? (VerdictKind.Undecided, $"{silent.Last().Reason} That was its last request, and no fault was in force, so it may be stuck. "
                 + Silence.Tell(Silence.Onsets(result.History)))
-            : nodes.Count == 0 ? (RunVerdict.NotReached, "No request was sent while all was healthy.")
-            : (RunVerdict.Holds, $"The last request to each of {Counted.Of(nodes.Count, "node")} was answered.");
+            : nodes.Count == 0 ? (VerdictKind.NotJudged, "No request was sent while all was healthy.")
+            : (VerdictKind.Holds, $"The last request to each of {Counted.Of(nodes.Count, "node")} was answered.");
         return new RunFinding(EveryNodeAnswers, Basis.Nodes, verdict, sentence.TrimEnd());
     }
 }

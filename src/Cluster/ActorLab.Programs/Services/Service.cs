@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Programs;
 
 /// <summary>A party that the lab plays for the nodes. One thread calls it.</summary>
-internal abstract class Service
+public abstract class Service
 {
     private const int NotSupported = 10;
 

@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
@@ -11,7 +12,7 @@ namespace ActorLab.Programs;
 /// <param name="latency">The latency of messages between nodes.</param>
 /// <param name="build">Builds or finds the program, and reports its progress.</param>
 /// <param name="warn">Shows what cannot wait for the verdict.</param>
-internal sealed class ProgramTester(
+public sealed class ProgramTester(
     WorkloadOptions options, Latency latency, Func<Action<string>, CancellationToken, Task<UserProgram>> build, Action<string> warn)
     : ITester
 {
@@ -137,7 +138,7 @@ internal sealed class ProgramTester(
 
     private static string RouterOf(ProgramResult run) =>
         $"{(run.Net.ServersSent + run.Net.ClientsSent) * 1e6 / Math.Max(1, run.Result.HealedAt):N0} messages a second, "
-        + $"99 % at most {run.Router.Lateness.At(0.99).TotalMilliseconds:0.0} ms late; {run.Cores:0.00} of a core with the judges";
+        + $"99 % at most {run.Router.Lateness.At(0.99).TotalMilliseconds:0.0} ms late; {run.Cores:0.00} of a core with the checks";
 
     private static List<LogLine> LogsOf(ProgramResult run) =>
         [.. run.Router.Journal.Read().Where(one => one.Kind == TraceKind.Note)

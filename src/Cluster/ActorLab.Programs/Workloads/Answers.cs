@@ -4,15 +4,15 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Programs;
 
 /// <summary>The field that an answer has beside <c>type</c>, <c>in_reply_to</c> and <c>msg_id</c>. None has more than one.</summary>
 /// <param name="Name">Its key.</param>
 /// <param name="Example">A value, as JSON.</param>
-internal sealed record AnswerField(string Name, string Example);
+public sealed record AnswerField(string Name, string Example);
 
 /// <summary>In the history, the reply of an operation whose answer had the wrong form. The operation's reason says more.</summary>
 internal sealed record MalformedAnswer

@@ -4,7 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Programs;
 
 /// <summary>A set in other words, whose nodes are told their neighbours first.</summary>
-internal sealed class BroadcastWorkload(WorkloadOptions options) : SetWorkload(options, "broadcast", "message", "messages")
+public sealed class BroadcastWorkload(WorkloadOptions options) : SetWorkload(options, "broadcast", "message", "messages")
 {
     private readonly JsonObject _topology = Topologies.Of(options.Topology, options.Nodes);
 

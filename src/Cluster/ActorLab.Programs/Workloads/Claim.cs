@@ -1,13 +1,13 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
 /// <summary>Something that must be true of a history, and the judge that decides it.</summary>
 /// <param name="Name">That of its finding.</param>
 /// <param name="Examine">Null if the history has nothing that it is about.</param>
-internal sealed record Claim(string Name, Func<History, CancellationToken, Examined?> Examine)
+public sealed record Claim(string Name, Func<History, CancellationToken, Examined?> Examine)
 {
     /// <summary>Whether a history can be judged without its final reads, in a workload that has such.</summary>
     public bool IsOfAnyMoment { get; init; }
@@ -25,7 +25,7 @@ internal sealed record Claim(string Name, Func<History, CancellationToken, Exami
     public static Claim Plain(string name, string judge, PlainOptions options, string? holds = null) => new(name, (history, _) =>
     {
         var examined = Examined.By(PlainJudges.Named(judge), history, options);
-        return holds is not null && examined.Verdict.Standing == HistoryStanding.Holds
+        return holds is not null && examined.Verdict.Kind == VerdictKind.Holds
             ? examined with { Verdict = examined.Verdict with { Sentence = holds } }
             : examined;
     });

@@ -7,7 +7,7 @@ namespace ActorLab.Programs;
 /// The names of a run's clients. Maelstrom replaces a client now and then: its successor asks the same node under a new name, and numbers
 /// its requests from 1 again. Not safe for several threads.
 /// </summary>
-internal sealed class ClientRoster(WorkloadOptions options)
+public sealed class ClientRoster(WorkloadOptions options)
 {
     private readonly Dictionary<long, Address> _successors = [];
 

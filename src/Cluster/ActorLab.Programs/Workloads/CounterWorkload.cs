@@ -1,11 +1,11 @@
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Programs;
 
 /// <summary><c>pn-counter</c> adds -5 to 4 as often as it reads. <c>g-counter</c> leaves out the negative adds.</summary>
-internal sealed class CounterWorkload(WorkloadOptions options, bool mayShrink) : ProgramWorkload(options)
+public sealed class CounterWorkload(WorkloadOptions options, bool mayShrink) : ProgramWorkload(options)
 {
     private static readonly AnswerField Value = new("value", "7");
 

@@ -1,10 +1,11 @@
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
-internal sealed class EchoWorkload(WorkloadOptions options) : ProgramWorkload(options)
+public sealed class EchoWorkload(WorkloadOptions options) : ProgramWorkload(options)
 {
     private static readonly AnswerField Echo = new("echo", "\"the same as in the request\"");
 

@@ -7,7 +7,7 @@ namespace ActorLab.Programs;
 /// <summary>An answer of the type <c>error</c>. It is the reply of its operation in the history.</summary>
 /// <param name="Code">Null if it has none that is a whole number.</param>
 /// <param name="Text">Shortened; null if it has none.</param>
-internal sealed record ErrorAnswer(long? Code, string? Text)
+public sealed record ErrorAnswer(long? Code, string? Text)
 {
     public const int KeyDoesNotExist = 20;
 

@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Programs;
 
@@ -11,7 +11,7 @@ namespace ActorLab.Programs;
 /// Logs in the manner of Kafka. A client sends to any key, and polls those that are assigned to it, each from its own position. At the end
 /// new clients read all logs from the beginning.
 /// </summary>
-internal sealed class KafkaWorkload(WorkloadOptions options) : ProgramWorkload(options)
+public sealed class KafkaWorkload(WorkloadOptions options) : ProgramWorkload(options)
 {
     /// <summary>As in Maelstrom 0.2.3, which the challenges name. In 0.2.4 it is 64, and most polls then find nothing.</summary>
     private const int OperationsPerAssign = 8;

@@ -1,6 +1,7 @@
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
@@ -8,7 +9,7 @@ namespace ActorLab.Programs;
 /// Registers with the values 0 to 4. Of the 2n clients of a key, n only read, so that reads go on while the others wait for their writes.
 /// If the clients cannot be divided in that way, each does both.
 /// </summary>
-internal sealed class LinKvWorkload(WorkloadOptions options) : ProgramWorkload(options)
+public sealed class LinKvWorkload(WorkloadOptions options) : ProgramWorkload(options)
 {
     private const int Values = 5;
 

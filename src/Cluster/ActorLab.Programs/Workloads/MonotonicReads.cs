@@ -1,6 +1,6 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
@@ -27,7 +27,7 @@ internal static class MonotonicReads
                 if (value < before.Value)
                 {
                     var sentence = $"{read.Client} read {before.Value} and then {value}, but this counter only grows.";
-                    return Found(new(Name, HistoryStanding.Broken, sentence, judged)
+                    return Found(new(Name, VerdictKind.Violated, sentence, judged)
                     {
                         At = read.CompletedAt,
                         Proof = [before.Place, place],
@@ -38,7 +38,7 @@ internal static class MonotonicReads
             latest[read.Client] = (place, value);
         }
 
-        return judged == 0 ? null : Found(new(Name, HistoryStanding.Holds, "No client's reads went backwards.", judged));
+        return judged == 0 ? null : Found(new(Name, VerdictKind.Holds, "No client's reads went backwards.", judged));
 
         Examined Found(HistoryVerdict verdict) => new(verdict, history, null, ReportPart.Empty);
     }

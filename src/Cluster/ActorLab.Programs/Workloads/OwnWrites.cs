@@ -1,6 +1,6 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
@@ -35,14 +35,14 @@ internal static class OwnWrites
                     {
                         var sentence = $"Transaction {operation.Number} of {operation.Client} missed its own write: "
                             + $"it {write}, and then {step}.";
-                        return Found(new(Name, HistoryStanding.Broken, sentence, judged) { At = operation.CompletedAt, Proof = [place] });
+                        return Found(new(Name, VerdictKind.Violated, sentence, judged) { At = operation.CompletedAt, Proof = [place] });
                     }
                 }
             }
         }
 
         var holds = $"None of {Counted.Of(judged, "read")} missed a write of its own transaction.";
-        return judged == 0 ? null : Found(new(Name, HistoryStanding.Holds, holds, judged));
+        return judged == 0 ? null : Found(new(Name, VerdictKind.Holds, holds, judged));
 
         Examined Found(HistoryVerdict verdict) => new(verdict, history, null, ReportPart.Empty);
     }

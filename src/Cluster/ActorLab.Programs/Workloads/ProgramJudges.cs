@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
@@ -57,33 +57,33 @@ internal static class ProgramJudges
         {
             return claim.Examine(history, stopped) is { } examined
                 ? RunFinding.Of(claim.Name, examined)
-                : new(claim.Name, Basis.Clients, RunVerdict.NotReached, "Nothing that it is about happened.");
+                : new(claim.Name, Basis.Clients, VerdictKind.NotJudged, "Nothing that it is about happened.");
         }
         catch (UnjudgeableHistory e)
         {
-            return new(claim.Name, Basis.Clients, RunVerdict.Undecided, e.Message);
+            return new(claim.Name, Basis.Clients, VerdictKind.Undecided, e.Message);
         }
     }
 
     private static RunFinding GoBeyond(Claim claim, List<RunFinding> earlier, History history, CancellationToken stopped)
     {
         var name = ProgramWorkload.Beyond(claim.Name);
-        if (earlier.Find(one => one.Verdict == RunVerdict.Broken) is { } broken)
+        if (earlier.Find(one => one.Verdict == VerdictKind.Violated) is { } broken)
         {
-            return new(name, Basis.Clients, RunVerdict.NotReached, $"Not judged, because {broken.Name} is broken.");
+            return new(name, Basis.Clients, VerdictKind.NotJudged, $"Not judged, because {broken.Name} is broken.");
         }
 
         var finding = Judge(claim with { Name = name }, history, stopped);
-        return finding.Verdict == RunVerdict.Undecided ? finding with { Verdict = RunVerdict.NotReached } : finding;
+        return finding.Verdict == VerdictKind.Undecided ? finding with { Verdict = VerdictKind.NotJudged } : finding;
     }
 
     private static RunFinding JudgeStats(ProgramWorkload workload, History history)
     {
         var kinds = history.Operations.ToLookup(one => workload.FunctionOf(one.Command));
         return kinds.FirstOrDefault(kind => kind.All(one => one.Outcome != Outcome.Ok)) is { } never
-            ? new(Stats, Basis.Clients, RunVerdict.Broken, $"No {never.Key} succeeded, of {never.Count():N0}. {CommonestReason(never)}")
-            : kinds.Count == 0 ? new(Stats, Basis.Clients, RunVerdict.NotReached, "There was no operation.")
-            : new(Stats, Basis.Clients, RunVerdict.Holds, $"Each succeeded: {string.Join(", ", kinds.Select(one => one.Key))}.");
+            ? new(Stats, Basis.Clients, VerdictKind.Violated, $"No {never.Key} succeeded, of {never.Count():N0}. {CommonestReason(never)}")
+            : kinds.Count == 0 ? new(Stats, Basis.Clients, VerdictKind.NotJudged, "There was no operation.")
+            : new(Stats, Basis.Clients, VerdictKind.Holds, $"Each succeeded: {string.Join(", ", kinds.Select(one => one.Key))}.");
     }
 
     private static RunFinding JudgeShare(double least, History history)
@@ -91,13 +91,13 @@ internal static class ProgramJudges
         var (all, others) = (history.Operations.Count, history.Operations.Where(one => one.Outcome != Outcome.Ok).ToList());
         if (all == 0)
         {
-            return new(Availability, Basis.Clients, RunVerdict.NotReached, "There was no operation.");
+            return new(Availability, Basis.Clients, VerdictKind.NotJudged, "There was no operation.");
         }
 
         var counts = $"{all - others.Count:N0} of {Counted.Of(all, "operation")} succeeded";
         return (double)(all - others.Count) / all >= least
-            ? new(Availability, Basis.Clients, RunVerdict.Holds, $"{counts}.")
-            : new(Availability, Basis.Clients, RunVerdict.Broken,
+            ? new(Availability, Basis.Clients, VerdictKind.Holds, $"{counts}.")
+            : new(Availability, Basis.Clients, VerdictKind.Violated,
                 $"{counts}, but {(least >= 1 ? "all" : $"{least * 100:0.###} %")} must. {CommonestReason(others)}")
             {
                 At = least >= 1 ? others.Min(one => one.CompletedAt) : null,
@@ -109,12 +109,12 @@ internal static class ProgramJudges
         var (all, answered) = (history.Operations, history.Operations.Count(one => one.Outcome == Outcome.Ok));
         var wrong = Enumerable.Range(0, all.Count).Where(i => all[i].Reply is MalformedAnswer).OrderBy(i => all[i].CompletedAt).ToList();
         var verdict = wrong is [var first, ..]
-            ? new HistoryVerdict(WellFormed, HistoryStanding.Broken, all[first].Reason, answered)
+            ? new HistoryVerdict(WellFormed, VerdictKind.Violated, all[first].Reason, answered)
             {
                 At = all[first].CompletedAt,
                 Proof = [first],
             }
-            : new HistoryVerdict(WellFormed, HistoryStanding.Holds, $"All {answered:N0} answers had the right fields.", answered);
+            : new HistoryVerdict(WellFormed, VerdictKind.Holds, $"All {answered:N0} answers had the right fields.", answered);
         return answered + wrong.Count == 0 ? null : new Examined(verdict, history, null, ReportPart.Empty);
     }
 

@@ -1,13 +1,14 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
 /// <summary>One of Maelstrom's workloads, for one run: what its clients ask, and who judges the answers. Safe for any thread.</summary>
-internal abstract class ProgramWorkload(WorkloadOptions options) : IWorkload
+public abstract class ProgramWorkload(WorkloadOptions options) : IWorkload
 {
     /// <summary>How long the nodes have between the healing and the final reads.</summary>
     protected static readonly TimeSpan UsualSettle = TimeSpan.FromSeconds(10);

@@ -4,7 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Programs;
 
 /// <summary>The workloads by their names.</summary>
-internal static class ProgramWorkloads
+public static class ProgramWorkloads
 {
     public const string Usual = "lin-kv";
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Programs;
 
@@ -10,7 +10,7 @@ namespace ActorLab.Programs;
 /// <param name="add">The type of the request that adds.</param>
 /// <param name="element">Its field.</param>
 /// <param name="elements">The field of the answer to a read.</param>
-internal class SetWorkload(WorkloadOptions options, string add = "add", string element = "element", string elements = "value")
+public class SetWorkload(WorkloadOptions options, string add = "add", string element = "element", string elements = "value")
     : ProgramWorkload(options)
 {
     /// <summary>How many elements that nobody added are kept of one read.</summary>

@@ -2,13 +2,14 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
 /// <summary><c>txn-list-append</c> and <c>txn-rw-register</c>: half of the steps read, and half write a new value.</summary>
-internal sealed class TxnWorkload(WorkloadOptions options, TxnStepKind writes) : ProgramWorkload(options)
+public sealed class TxnWorkload(WorkloadOptions options, TxnStepKind writes) : ProgramWorkload(options)
 {
     /// <summary>Only the stricter judge searches, and the verdict does not wait long for that.</summary>
     private static readonly TimeSpan TimeToSearch = TimeSpan.FromSeconds(1.5), TimeForFirst = TimeSpan.FromSeconds(0.7);
@@ -29,7 +30,7 @@ internal sealed class TxnWorkload(WorkloadOptions options, TxnStepKind writes) :
 
     public override Claim Claim => new("Isolation", (history, stopped) => _levels
         .Select(level => Examine(level, history, stopped))
-        .MaxBy(one => one.Verdict.Standing.ToVerdict()));
+        .MaxBy(one => one.Verdict.Kind));
 
     public override Seq<Claim> Stricter =>
     [
@@ -37,7 +38,7 @@ internal sealed class TxnWorkload(WorkloadOptions options, TxnStepKind writes) :
         .. writes == TxnStepKind.Write ? [new("No Write Cycles", FindWriteCycles)] : Seq<Claim>.Empty,
         new("Some Version Order", (history, stopped) => _levels.Select(level => level.Weaker).Distinct()
             .Select(level => Examine(level, history, usual => usual with { TimeLimit = TimeToSearch }, stopped))
-            .MaxBy(one => one.Verdict.Standing == HistoryStanding.Broken)),
+            .MaxBy(one => one.Verdict.Kind == VerdictKind.Violated)),
     ];
 
     public static string NameOf(TxnStepKind kind) => kind switch { TxnStepKind.Read => "r", TxnStepKind.Write => "w", _ => "append" };
@@ -74,15 +75,15 @@ internal sealed class TxnWorkload(WorkloadOptions options, TxnStepKind writes) :
     private static Examined Examine(AskedLevel level, History history, CancellationToken stopped)
     {
         var strong = Infer(level.Stronger);
-        if (level.Weaker == level.Stronger || strong.Verdict.Standing != HistoryStanding.Broken)
+        if (level.Weaker == level.Stronger || strong.Verdict.Kind != VerdictKind.Violated)
         {
             return strong;
         }
 
         var weak = Infer(level.Weaker);
-        var doubt = $"{level.Weaker} holds and {level.Stronger} does not. The lab cannot judge {level}, which lies between them.";
-        return weak.Verdict.Standing == HistoryStanding.Holds
-            ? weak with { Verdict = weak.Verdict with { Standing = HistoryStanding.Undecided, Sentence = doubt } }
+        var doubt = $"{level.Weaker} holds and {level.Stronger} does not. The lab cannot check {level}, which lies between them.";
+        return weak.Verdict.Kind == VerdictKind.Holds
+            ? weak with { Verdict = weak.Verdict with { Kind = VerdictKind.Undecided, Sentence = doubt } }
             : weak;
 
         Examined Infer(IsolationLevel known) =>

@@ -1,10 +1,10 @@
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Programs;
 
-internal sealed class UniqueIdsWorkload(WorkloadOptions options) : ProgramWorkload(options)
+public sealed class UniqueIdsWorkload(WorkloadOptions options) : ProgramWorkload(options)
 {
     private static readonly AnswerField Id = new("id", "\"any JSON\"");
     private static readonly PlainCall Generate = new("generate");

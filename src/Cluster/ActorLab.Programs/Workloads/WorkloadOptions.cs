@@ -6,7 +6,7 @@ namespace ActorLab.Programs;
 /// <param name="Name">As after <c>-w</c>.</param>
 /// <param name="Nodes">In the order in which they were named: <c>n2</c> comes before <c>n10</c>.</param>
 /// <param name="Concurrency">How many clients.</param>
-internal sealed record WorkloadOptions(string Name, Seq<NodeId> Nodes, int Concurrency)
+public sealed record WorkloadOptions(string Name, Seq<NodeId> Nodes, int Concurrency)
 {
     public long Seed { get; init; } = 1;
 

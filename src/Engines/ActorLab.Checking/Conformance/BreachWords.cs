@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>Says in a sentence what made an invariant of a running scenario false.</summary>
-internal sealed class BreachWords(Scenario scenario, LiveForm form, RecordedWorld world)
+public sealed class BreachWords(Scenario scenario, LiveForm form, RecordedWorld world)
 {
     private const int MaxValues = 4;
     private const int MaxValueText = 160;

@@ -140,13 +140,13 @@ public static class Conformance
         var missing = scenario.Nodes.Where(node => recordings.All(recording => recording.Node != node)).ToList();
         if (missing.Count > 0)
         {
-            yield return $"There is no recording of {string.Join(", ", missing)}: properties, which look at the whole world, are not judged.";
+            yield return $"There is no recording of {string.Join(", ", missing)}: properties, which look at the whole state, are not judged.";
         }
 
         foreach (var recording in recordings.Where(recording => recording.IsFull))
         {
             yield return $"The recording of {recording.Node} stopped before the run did: from there on its roles stay as they were, and what is "
-                + "judged after that may not have happened.";
+                + "checked after that may not have happened.";
         }
 
         foreach (var recording in recordings.Where(recording => recording.IsTorn))

@@ -21,7 +21,7 @@ public sealed record ConformanceDifference(TurnName Turn, string What)
 public sealed record RecordedVerdict(Property Property, VerdictKind Kind, TurnName? Turn, string? Error)
 {
     /// <summary>For an invariant with a <see cref="Coverage"/>, what it was judged on.</summary>
-    internal string? Evidence { get; init; }
+    public string? Evidence { get; init; }
 }
 
 /// <summary>What came of a replay of recordings.</summary>
@@ -37,7 +37,7 @@ public sealed record ConformanceResult(
     History History, Seq<string> Remarks)
 {
     /// <summary>The last world of the run.</summary>
-    internal IWorld? World { get; init; }
+    public IWorld? World { get; init; }
 
     /// <summary>
     /// Of the turns that came out the same, those at the end of a recording that stopped before it said whether a disk kept them:

@@ -6,7 +6,6 @@ namespace ActorLab.Checking;
 /// Follows a running cluster through the feeds of its nodes, and judges the scenario's invariants after every turn that
 /// others could see. Entries must come in an order that keeps causes before effects.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FollowedRun
 {
     /// <summary>Observers and histories remember the past, so they may grow with what is written and answered.</summary>
@@ -36,7 +35,7 @@ public sealed class FollowedRun
     public event Action<FollowedTurn>? Ran;
 
     /// <summary>A turn has reached its disk, or needs none.</summary>
-    internal event Action<FollowedTurn>? Kept;
+    public event Action<FollowedTurn>? Kept;
 
     /// <summary>A client role reported an invocation, or let a completion be seen.</summary>
     public event Action<long, Address, HistoryEvent>? Reported;
@@ -51,13 +50,13 @@ public sealed class FollowedRun
     public long Judged => _judge.Looks;
 
     /// <summary>Measures what the listeners of <see cref="Reported"/> keep, in bytes.</summary>
-    internal Func<long> MeasureHistories { get; init; } = () => 0;
+    public Func<long> MeasureHistories { get; init; } = () => 0;
 
     /// <summary>Returns the faults that have struck the run up to a time.</summary>
-    internal Func<long, FaultsSoFar> FaultsUntil { get; init; } = _ => new();
+    public Func<long, FaultsSoFar> FaultsUntil { get; init; } = _ => new();
 
     /// <inheritdoc cref="RunJudge.EvidenceFor"/>
-    internal (long Count, string Sentence) EvidenceFor(Property.Always property) => _judge.EvidenceFor(property);
+    public (long Count, string Sentence) EvidenceFor(Property.Always property) => _judge.EvidenceFor(property);
 
     /// <summary>When the property became false, and why; null if it never was.</summary>
     public Since? BreachOf(Property.Always property) => _breaches.GetValueOrDefault(property);
@@ -98,7 +97,7 @@ public sealed class FollowedRun
         switch (entry)
         {
             case FeedEntry.Turn turn when HasOutgrown(turn):
-                Gap = new Since(at, $"The run has outgrown the {MaxBytes >> 20} MiB that the judge remembers.");
+                Gap = new Since(at, $"The run has outgrown the {MaxBytes >> 20} MiB that the checker remembers.");
                 break;
             case FeedEntry.Turn turn:
                 Run(at, turn, _roles[turn.Role]);

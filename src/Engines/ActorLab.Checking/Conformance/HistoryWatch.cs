@@ -6,7 +6,6 @@ namespace ActorLab.Checking;
 /// <summary>Judges a history while it grows. Only the objects that had new answers are searched again.</summary>
 /// <param name="property">What must hold.</param>
 /// <param name="objectOf">The object that an operation touches; null if it may touch all, and then all are judged as one.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class HistoryWatch(Property.OfHistory property, Func<HistoryOperation, string?> objectOf)
 {
     public const int MaxOperations = 200_000;
@@ -49,16 +48,16 @@ public sealed class HistoryWatch(Property.OfHistory property, Func<HistoryOperat
     public int Judged { get; private set; }
 
     /// <summary>How many successful operations the judge does not look at.</summary>
-    internal int LeftOut { get; private set; }
+    public int LeftOut { get; private set; }
 
     /// <summary>Whether the judge looks at an operation that has ended.</summary>
-    internal Func<HistoryOperation, bool> Covers { get; init; } = _ => true;
+    public Func<HistoryOperation, bool> Covers { get; init; } = _ => true;
 
     /// <summary>
     /// Given a correct history and a time before which no operation is open, a shorter one that allows the same continuations.
     /// Open operations stay in it.
     /// </summary>
-    internal Func<IReadOnlyList<HistoryOperation>, long, IEnumerable<HistoryOperation>>? Shorten { get; init; }
+    public Func<IReadOnlyList<HistoryOperation>, long, IEnumerable<HistoryOperation>>? Shorten { get; init; }
 
     internal int Kept => _operations.Count;
 
@@ -66,7 +65,7 @@ public sealed class HistoryWatch(Property.OfHistory property, Func<HistoryOperat
     {
         if (_operations.Count >= MaxOperations)
         {
-            _full ??= new Since(at, $"The history has more than the {MaxOperations:N0} operations that the judge remembers.");
+            _full ??= new Since(at, $"The history has more than the {MaxOperations:N0} operations that the checker remembers.");
         }
 
         if (_full is not null || Breach is not null || _failures == MaxFailures)
@@ -117,7 +116,7 @@ public sealed class HistoryWatch(Property.OfHistory property, Func<HistoryOperat
     }
 
     /// <summary>The size of the commands and replies that it keeps, in their canonical form.</summary>
-    internal long MeasureBytes() => _operations.Sum(one => (long)Canonical.Bytes(one.Command).Length + Canonical.Bytes(one.Reply).Length);
+    public long MeasureBytes() => _operations.Sum(one => (long)Canonical.Bytes(one.Command).Length + Canonical.Bytes(one.Reply).Length);
 
     private void Keep(HistoryOperation operation)
     {

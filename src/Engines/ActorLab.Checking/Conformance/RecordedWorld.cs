@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>The world of a replayed run, turn by turn, with what the scenario's observers make of it.</summary>
-internal sealed class RecordedWorld : IWorld
+public sealed class RecordedWorld : IWorld
 {
     private readonly Scenario _scenario;
     private readonly Dictionary<Address, object> _states = [];

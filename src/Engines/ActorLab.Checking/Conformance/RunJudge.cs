@@ -56,7 +56,7 @@ internal sealed class RunJudge(Scenario scenario, RecordedWorld world)
     /// <summary>How much an invariant was judged on, and a sentence that says so.</summary>
     public (long Count, string Sentence) EvidenceFor(Property.Always property) => _evidence.TryGetValue(property, out var evidence)
         ? evidence.Describe(world)
-        : (Looks, $"Judged after each of {Looks:N0} turns.");
+        : (Looks, $"Checked after each of {Looks:N0} turns.");
 
     private static Dictionary<Property, RunEvidence> WatchEvidence(Scenario scenario, RecordedWorld world)
     {

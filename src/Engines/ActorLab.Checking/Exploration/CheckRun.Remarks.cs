@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <content>What a reader of the verdicts must know.</content>
-internal sealed partial class CheckRun
+public sealed partial class CheckRun
 {
     private void Remark(Explorer explorer, Seq<Verdict> verdicts)
     {
@@ -18,12 +18,12 @@ internal sealed partial class CheckRun
         {
             _remarks.Add(explorer.LeavesConstraint
                 ? "A constraint bounds the search: the verdicts cover only behaviours within it."
-                : "A constraint selects the initial worlds, and no step leaves it: no behaviour is cut off.");
+                : "A constraint selects the initial states, and no step leaves it: no behaviour is cut off.");
         }
 
         if (explorer.Distinct == 0 && explorer.StoppedBecause is null)
         {
-            _remarks.Add($"There is no initial world{(_space.Constraint is null ? "" : " within the constraint")}: nothing was judged.");
+            _remarks.Add($"There is no initial state{(_space.Constraint is null ? "" : " within the constraint")}: nothing was checked.");
         }
         else
         {
@@ -34,7 +34,7 @@ internal sealed partial class CheckRun
         {
             _remarks.Add(
                 $"Not judged: {string.Join(", ", odds)}. That is about how often something happens, and the checker knows only whether it can; "
-                + "the simulator judges it, over many runs.");
+                + "the simulator checks it, over many runs.");
         }
 
         if (explorer.Deadlock is { } end && _space.ValidEnd is null)
@@ -48,19 +48,19 @@ internal sealed partial class CheckRun
         {
             _remarks.Add(
                 "The messages of a round are delivered in one order, after a spot check: pending messages lead each role to the same state in any "
-                + $"order and affect no invariant, in {explorer.RoundsTried} sampled worlds.");
+                + $"order and affect no invariant, in {explorer.RoundsTried} sampled states.");
         }
 
         if (_space.HasNormalForm)
         {
             _remarks.Add(
-                "Worlds are counted modulo a shift of numbers that grow forever, after a spot check that it commutes with the steps.");
+                "States are counted modulo a shift of numbers that grow forever, after a spot check that it commutes with the steps.");
         }
 
         if (_options.Symmetry)
         {
             _remarks.Add(
-                $"Worlds are counted modulo the {_space.Renamings} renamings of interchangeable nodes.");
+                $"States are counted modulo the {_space.Renamings} renamings of interchangeable nodes.");
         }
     }
 
@@ -68,7 +68,7 @@ internal sealed partial class CheckRun
     {
         foreach (var property in verdicts.Where(verdict => verdict.IsUntested).Select(verdict => verdict.Property))
         {
-            _remarks.Add($"{property.Name} was not judged, because no world has any {property.TestedBy!.Noun}.");
+            _remarks.Add($"{property.Name} was not judged, because no state has any {property.TestedBy!.Noun}.");
         }
 
         foreach (var goal in verdicts.Where(verdict => verdict.IsInconclusive))
@@ -83,16 +83,16 @@ internal sealed partial class CheckRun
 
         if (standsStill)
         {
-            _remarks.Add("Nothing happens after the first world, so no temporal property was judged.");
+            _remarks.Add("Nothing happens after the first state, so no temporal property was checked.");
         }
         else if (IsIdle(verdicts))
         {
-            _remarks.Add("Nothing happens that an invariant is about, so no temporal property was judged either.");
+            _remarks.Add("Nothing happens that an invariant is about, so no temporal property was checked either.");
         }
         else
         {
             _remarks.Add(
-                "Every fair behaviour leaves the constraint, so any temporal property would hold: none was judged. Widen the constraint, "
+                "Every fair behaviour leaves the constraint, so any temporal property would hold: none was checked. Widen the constraint, "
                 + "or bound the values in the steps instead.");
         }
     }

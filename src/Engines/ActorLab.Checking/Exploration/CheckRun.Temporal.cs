@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <content>Temporal properties, on the graph of all worlds.</content>
-internal sealed partial class CheckRun
+public sealed partial class CheckRun
 {
     /// <summary>Of each step the graph keeps where it leads and what it is called; the search for lassos some numbers a world.</summary>
     private string? WhyNoGraph(Explorer explorer) => explorer.WhyNoRoom(12, 64, "temporal properties need");
@@ -20,7 +20,7 @@ internal sealed partial class CheckRun
         }
         catch (OperationCanceledException)
         {
-            stopped = "it was interrupted while temporal properties were judged";
+            stopped = "it was interrupted while temporal properties were checked";
         }
 
         return verdicts;

@@ -4,7 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>One check, from options to result.</summary>
-internal sealed partial class CheckRun
+public sealed partial class CheckRun
 {
     /// <summary>Of eight nodes.</summary>
     private const int MostRenamings = 40_320;
@@ -37,7 +37,7 @@ internal sealed partial class CheckRun
         if (_space.Properties.FirstOrDefault(property => property is Property.OfRuns && options.Properties.Contains(property.Name)) is { } odds)
         {
             throw new ArgumentException(
-                $"{odds.Name} says how often something happens, and the checker knows only whether it can. The simulator judges it, over many runs.");
+                $"{odds.Name} says how often something happens, and the checker knows only whether it can. The simulator checks it, over many runs.");
         }
 
         _asked = [.. _space.Properties.Select(property => property is not Property.OfRuns
@@ -100,7 +100,7 @@ internal sealed partial class CheckRun
         {
             throw new ArgumentException(
                 $"{_space.Name} has {_space.Interchangeable} interchangeable nodes, and so more renamings than the {MostRenamings} "
-                + "that can be tried at every world: use fewer nodes, or check it without symmetry.");
+                + "that can be tried at every state: use fewer nodes, or check it without symmetry.");
         }
 
         if (IsTemporal)

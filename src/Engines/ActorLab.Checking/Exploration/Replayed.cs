@@ -19,10 +19,10 @@ public sealed class Replayed
     public string? WhyNot(Property? property, Seq<Fairness>? fairness = null) => _judge.WhyNot(property, fairness ?? _fairness);
 
     /// <summary>Reads the last world.</summary>
-    internal T InTheEnd<T>(Func<IWorld, T> read) => _judge.ReadLast(read);
+    public T InTheEnd<T>(Func<IWorld, T> read) => _judge.ReadLast(read);
 
     /// <inheritdoc cref="Property.HeadlineOfFailure"/>
-    internal string? HeadlineOf(Property violated)
+    public string? HeadlineOf(Property violated)
     {
         var faults = new FaultsSoFar
         {
@@ -38,7 +38,7 @@ public sealed class Replayed
     }
 
     /// <summary>The number of steps after which no run avoids the violation; 0 if none ever did.</summary>
-    internal int PointOfNoReturn(Property.Always property) => _judge.PointOfNoReturn(property);
+    public int PointOfNoReturn(Property.Always property) => _judge.PointOfNoReturn(property);
 
     public override string ToString() => Story.ToString();
 }

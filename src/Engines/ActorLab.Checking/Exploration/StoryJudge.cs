@@ -6,7 +6,7 @@ namespace ActorLab.Checking.Kernel;
 /// Whether a story shows what it is said to show. It looks at the worlds of the story alone, by the meaning of formulas and
 /// of fairness on a behaviour that is a stem and a cycle: by nothing that the search went by.
 /// </summary>
-internal sealed class StoryJudge
+public sealed class StoryJudge
 {
     private readonly StateSpace _space;
     private readonly Story _story;
@@ -30,12 +30,12 @@ internal sealed class StoryJudge
             null => hasFailed ? null : "no step of it fails",
             _ when hasFailed => "a step of it fails",
             _ when ReferenceEquals(property, ModelChecker.DeadlockFreedom) => WhyNoDeadlock(_worlds[^1]),
-            Property.Always always => _view.Judge(always.Holds, _worlds[^1]) == true ? $"{property.Name} holds in its last world" : null,
+            Property.Always always => _view.Judge(always.Holds, _worlds[^1]) == true ? $"{property.Name} holds in its last state" : null,
             Property.Sometimes sometimes =>
-                _view.Judge(sometimes.Reached, _worlds[^1]) is not null ? $"{property.Name} can be evaluated in its last world" : null,
+                _view.Judge(sometimes.Reached, _worlds[^1]) is not null ? $"{property.Name} can be evaluated in its last state" : null,
             Property.Temporal when _story.LoopsTo is null => "it has no cycle, and so it shows nothing of what happens forever",
             Property.Temporal temporal => WhyNotForEver(temporal, fairness),
-            _ => $"nobody can judge {property.Name}",
+            _ => $"it is not possible to check {property.Name}",
         };
     }
 
@@ -85,8 +85,8 @@ internal sealed class StoryJudge
     {
         var steps = new Successors(_space);
         steps.Load(last);
-        return !_space.IsEnd(steps) ? "something can still happen in its last world"
-            : _space.ValidEnd is { } isValid && _view.Judge(isValid, last) == true ? "its last world is a valid end"
+        return !_space.IsEnd(steps) ? "something can still happen in its last state"
+            : _space.ValidEnd is { } isValid && _view.Judge(isValid, last) == true ? "its last state is a valid end"
             : null;
     }
 

@@ -6,7 +6,7 @@ using System.Text;
 namespace ActorLab.Checking;
 
 /// <summary>A value of EDN or JSON, as far as histories have them.</summary>
-internal abstract record Edn
+public abstract record Edn
 {
     public static readonly Edn None = new Nil();
 

@@ -5,7 +5,7 @@ namespace ActorLab.Checking;
 /// <summary>A history, and where each of its events is in its file.</summary>
 /// <param name="History">Its times are the places of the events, or else among the <see cref="Times"/>.</param>
 /// <param name="Lines">The line of each event, from 1. Empty for the history of a run.</param>
-internal sealed record FileHistory(History History, IReadOnlyList<int> Lines)
+public sealed record FileHistory(History History, IReadOnlyList<int> Lines)
 {
     /// <summary>Null unless the transactions are kept in this form. <see cref="History"/> is empty then.</summary>
     public PackedTxns? Packed { get; init; }

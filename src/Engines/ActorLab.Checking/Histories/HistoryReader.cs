@@ -81,7 +81,7 @@ internal sealed class HistoryReader(IWords words, bool keepsTimes = false, Packe
         words.AreKeyed = areKeyed;
         if (areKeyed && choice == KeyedValues.Auto)
         {
-            _remarks.Add("All values are pairs and were read as [key value], and each key is judged on its own. "
+            _remarks.Add("All values are pairs and were read as [key value], and each key is checked on its own. "
                 + "Use --keyed no to read them as plain values.");
         }
     }
@@ -144,7 +144,7 @@ internal sealed class HistoryReader(IWords words, bool keepsTimes = false, Packe
         {
             throw new FormatException(
                 $"Line {read.Line}: process {read.Process} has no open operation that could be {read.Type}."
-                + (_lines.Count == 1 ? " The verdict depends on when operations began, so completions alone cannot be judged." : ""));
+                + (_lines.Count == 1 ? " The verdict depends on when operations began, so completions alone cannot be checked." : ""));
         }
 
         if (asked.F != read.F)

@@ -1,4 +1,3 @@
-using System.Text;
 using ActorLab.Core;
 
 namespace ActorLab.Checking;
@@ -9,7 +8,7 @@ namespace ActorLab.Checking;
 /// <param name="Type">invoke, ok, fail or info.</param>
 /// <param name="F">What it asks for.</param>
 /// <param name="Others">What has no property here, by name.</param>
-internal sealed record HistoryLine(int Line, string Process, string Type, string F, Edn.Map Others)
+public sealed record HistoryLine(int Line, string Process, string Type, string F, Edn.Map Others)
 {
     /// <summary>The process of an event that names none.</summary>
     public const string NoProcess = "(none)";
@@ -34,18 +33,18 @@ internal sealed record HistoryLine(int Line, string Process, string Type, string
 }
 
 /// <summary>The formats in which histories come.</summary>
-internal static class HistoryText
+public static class HistoryText
 {
     public static readonly string[] Formats = ["auto", "jepsen", "edn", "json", "steps"];
 
     /// <summary>The events, each read when it is asked for.</summary>
-    /// <param name="utf8">The text.</param>
+    /// <param name="source">The text.</param>
     /// <param name="format">One of <see cref="Formats"/>.</param>
     /// <param name="areTransactions">Then an event needs neither <c>f</c> nor <c>process</c>.</param>
     /// <exception cref="FormatException">A sentence with the line.</exception>
-    public static IEnumerable<HistoryLine> Read(Stream utf8, string format, bool areTransactions = false)
+    public static IEnumerable<HistoryLine> Read(TextReader source, string format, bool areTransactions = false)
     {
-        var (text, atoms) = (new TextWindow(utf8), new Atoms());
+        var (text, atoms) = (new TextWindow(source), new Atoms());
         return (format == "auto" ? FormatOf(text) : format) switch
         {
             "jepsen" => Log(text, atoms),
@@ -143,7 +142,7 @@ internal static class HistoryText
             {
                 yield return Checked(fields.Take(areTransactions));
             }
-            else if (new JepsenLog(new TextWindow(new MemoryStream(Encoding.UTF8.GetBytes(message))), atoms).Next() is { } read)
+            else if (new JepsenLog(new TextWindow(new StringReader(message)), atoms).Next() is { } read)
             {
                 yield return Checked(read with { Line = line }); // A log of Jepsen's that is kept as JSON.
             }

@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>Writes a history as JSON lines, one for each invocation and completion, without holding the text in memory.</summary>
-internal static class HistoryWriter
+public static class HistoryWriter
 {
     /// <summary>The field of the first event that says how the history was judged, such as <c>isolation --level serializable</c>.</summary>
     public const string JudgeField = "judge";

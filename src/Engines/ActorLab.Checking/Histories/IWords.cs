@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>What the value of a completion is.</summary>
-internal enum Answer
+public enum Answer
 {
     /// <summary>What was asked with, again.</summary>
     None,
@@ -16,7 +16,7 @@ internal enum Answer
 }
 
 /// <summary>What the functions of recorded events mean to a model.</summary>
-internal interface IWords
+public interface IWords
 {
     /// <summary>Whether the keys were beside the values: then a read may get its key with its answer.</summary>
     bool AreKeyed { get; set; }

@@ -7,7 +7,7 @@ namespace ActorLab.Checking;
 /// there (jepsen.independent; Maelstrom's lin-kv). One register whose values are pairs looks the same: a history is taken for keyed
 /// only if each of its values is such a pair, and whoever judges it is told.
 /// </summary>
-internal static class KeyedValues
+public static class KeyedValues
 {
     public const string Auto = "auto";
     public const string Yes = "yes";

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>The textbook objects.</summary>
-internal sealed class ObjectWords(HistoryModel model) : IWords
+public sealed class ObjectWords(HistoryModel model) : IWords
 {
     /// <summary>The model of the lab's own store, which has words of its own.</summary>
     public const string StoreModel = "kv-store";
@@ -97,7 +97,7 @@ internal sealed class ObjectWords(HistoryModel model) : IWords
 
     /// <summary>True or false; null where it says neither.</summary>
     /// <exception cref="FormatException">It says something else.</exception>
-    internal static bool? Truth(HistoryLine read, string name) => read[name]?.Text switch
+    public static bool? Truth(HistoryLine read, string name) => read[name]?.Text switch
     {
         null => null,
         "true" => true,
@@ -105,12 +105,12 @@ internal sealed class ObjectWords(HistoryModel model) : IWords
         var other => throw new FormatException($"Line {read.Line}: {name} is true or false, not {SafeText.Shorten(other, 40)}."),
     };
 
-    internal static Edn Value(HistoryLine read) => read.Value ?? throw Missing(read);
+    public static Edn Value(HistoryLine read) => read.Value ?? throw Missing(read);
 
-    internal static (Edn From, Edn To) Pair(HistoryLine read) => Value(read) is Edn.Vector { Items: [var from, var to] }
+    public static (Edn From, Edn To) Pair(HistoryLine read) => Value(read) is Edn.Vector { Items: [var from, var to] }
         ? (from, to)
         : throw new FormatException($"Line {read.Line}: the value of {read.F} is [from to], not {SafeText.Shorten(read.Value?.Text ?? "nil", 40)}.");
 
-    internal static FormatException Missing(HistoryLine read, string what = "value") =>
+    public static FormatException Missing(HistoryLine read, string what = "value") =>
         new($"Line {read.Line}: {read.Type} of {read.F} has no {what}.");
 }

@@ -6,7 +6,7 @@ namespace ActorLab.Checking;
 /// The transactions of a file, as numbers in arrays. As objects, a million would be millions more for the garbage collector to follow
 /// and copy. Only what the judge needs is kept: a reply stands for its command too, and there are no reasons.
 /// </summary>
-internal sealed class PackedTxns : TxnHistory
+public sealed class PackedTxns : TxnHistory
 {
     private const int None = -1;
 

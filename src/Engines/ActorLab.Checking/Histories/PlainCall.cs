@@ -17,7 +17,7 @@ public sealed record PlainCall(string F, string? Key = null, object? Value = nul
     public bool IsFinal { get; init; }
 
     /// <summary>The operation in a few words, such as <c>add 3</c> or <c>read: [1 2]</c>.</summary>
-    internal static string Describe(HistoryOperation operation)
+    public static string Describe(HistoryOperation operation)
     {
         const int MaxLetters = 120;
         var call = (PlainCall)operation.Command;

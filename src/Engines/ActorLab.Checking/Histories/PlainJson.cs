@@ -9,6 +9,10 @@ namespace ActorLab.Checking;
 /// A shortcut for the JSON that programs usually write: an object of unescaped strings, natural numbers, literals and arrays of those,
 /// on one line. Anything else, including every syntax error, is left to <see cref="JsonReader"/>. A property test holds the two equal.
 /// </summary>
+/// <remarks>
+/// Reading is most of the work of checking a good history. With <c>Utf8JsonReader</c> alone, the whole command takes 70% more
+/// processor time for 100,000 operations, and 20% more for a million.
+/// </remarks>
 internal sealed class PlainJson(Atoms atoms)
 {
     private const int MaxDepth = 8;

@@ -8,10 +8,10 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>Equal exactly for values that are the same to a judge. Whole numbers, the usual elements, need no text.</summary>
-internal readonly record struct PlainId(long Number, string? Text);
+public readonly record struct PlainId(long Number, string? Text);
 
 /// <summary>The values of <see cref="PlainCall"/>s, from C# or from a file, in one form.</summary>
-internal static class PlainValue
+public static class PlainValue
 {
     private const int MaxDepth = 32;
 

@@ -6,7 +6,7 @@ namespace ActorLab.Checking;
 /// <summary>
 /// Takes any function with any value: what they mean is up to the judge. Values are kept as they are, so equal ones are shared.
 /// </summary>
-internal sealed class PlainWords : IWords
+public sealed class PlainWords : IWords
 {
     private const int LongList = 16;
 

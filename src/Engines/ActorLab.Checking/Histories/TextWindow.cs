@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text;
 
 namespace ActorLab.Checking;
 
@@ -6,12 +7,15 @@ namespace ActorLab.Checking;
 /// The part of a long text that is looked at, as UTF-8: readers take one event after the other from its front, so that a file of
 /// any length needs as much memory as its longest event.
 /// </summary>
-internal sealed class TextWindow(Stream text)
+/// <param name="text">The text.</param>
+/// <param name="maxBytes">The limit of an event.</param>
+public sealed class TextWindow(TextReader text, int maxBytes = 16 << 20)
 {
-    /// <summary>No event is that long.</summary>
-    private const int MostBytes = 16 << 20;
     private const int FirstBytes = 1 << 16;
+    private const int BlockChars = 4 << 10;
 
+    private readonly char[] _block = new char[BlockChars];
+    private readonly Encoder _encoder = Encoding.UTF8.GetEncoder();
     private byte[] _buffer = new byte[FirstBytes];
     private int _from;
     private int _to;
@@ -46,12 +50,12 @@ internal sealed class TextWindow(Stream text)
             return false;
         }
 
-        if (_to == _buffer.Length)
+        if (_buffer.Length - _to < Encoding.UTF8.GetMaxByteCount(BlockChars))
         {
             var length = _to - _from;
-            if (length > MostBytes)
+            if (length > maxBytes)
             {
-                throw new FormatException($"Line {Line}: this event exceeds the limit of {MostBytes >> 20} MiB.");
+                throw new FormatException($"Line {Line}: this event exceeds the limit of {maxBytes >> 20} MiB.");
             }
 
             var buffer = length > _buffer.Length / 2 ? new byte[_buffer.Length * 2] : _buffer;
@@ -59,8 +63,8 @@ internal sealed class TextWindow(Stream text)
             (_buffer, _from, _to, _end) = (buffer, 0, length, length);
         }
 
-        var read = text.Read(_buffer.AsSpan(_to));
-        _to += read;
+        var read = text.Read(_block.AsSpan());
+        _to += _encoder.GetBytes(_block.AsSpan(0, read), _buffer.AsSpan(_to), flush: false);
         _end = _to;
         IsLast = read == 0;
         return !IsLast;
@@ -72,7 +76,7 @@ internal sealed class TextWindow(Stream text)
     /// <exception cref="FormatException">An event is too long, or what comes is no text.</exception>
     public void Double()
     {
-        var wanted = Length < FirstBytes ? 0 : Math.Min(2 * Length, MostBytes);
+        var wanted = Length < FirstBytes ? 0 : Math.Min(2 * Length, maxBytes);
         while (More() && Length < wanted)
         {
         }

@@ -1,7 +1,7 @@
 namespace ActorLab.Checking;
 
 /// <summary>A step, by the index of its transaction in the history and its own among the steps.</summary>
-internal readonly record struct StepPlace(int Txn, int Index)
+public readonly record struct StepPlace(int Txn, int Index)
 {
     public Arc Before(StepPlace later, DependencyKind kind) => new(Txn, later.Txn, kind, Index, later.Index);
 }
@@ -10,7 +10,7 @@ internal readonly record struct StepPlace(int Txn, int Index)
 /// A <see cref="Dependency"/> with the indexes of its steps. A history has millions, and this is half the size and nothing that the
 /// garbage collector has to follow.
 /// </summary>
-internal readonly record struct Arc(int From, int To, DependencyKind Kind, int Earlier = Arc.NoStep, int Later = Arc.NoStep)
+public readonly record struct Arc(int From, int To, DependencyKind Kind, int Earlier = Arc.NoStep, int Later = Arc.NoStep)
 {
     public const int NoStep = -1;
 }

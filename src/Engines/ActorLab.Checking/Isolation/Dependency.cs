@@ -33,7 +33,7 @@ public readonly record struct Dependency(int From, int To, DependencyKind Kind, 
     public bool IsInferred { get; init; }
 
     /// <summary>The read that proves the order of the two versions; null if the steps show it themselves, or no read does.</summary>
-    internal Citation? Witness { get; init; }
+    public Citation? Witness { get; init; }
 
     /// <summary>The usual abbreviation of the kind.</summary>
     public string Label => Kind switch

@@ -27,14 +27,14 @@ public sealed class IsolationChecker
     /// </exception>
     public static IsolationResult Check(History history, IsolationOptions? options = null) => Check(TxnHistory.Of(history), options);
 
-    internal static IsolationResult Check(TxnHistory history, IsolationOptions? options)
+    public static IsolationResult Check(TxnHistory history, IsolationOptions? options)
     {
         var watch = Stopwatch.StartNew();
         var checker = new IsolationChecker(history, options ?? new IsolationOptions());
         var (judged, leftOut) = (checker._evidence.Judged, checker._evidence.LeftOut);
         if (judged == 0)
         {
-            const string Reason = "No transaction is known to have committed a step, so there is nothing to judge.";
+            const string Reason = "No transaction is known to have committed a step, so there is nothing to check.";
             return new IsolationResult(checker._holds, [], Reason, watch.Elapsed) { LeftOut = leftOut };
         }
 

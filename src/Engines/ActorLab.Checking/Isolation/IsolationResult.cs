@@ -14,17 +14,17 @@ public sealed record IsolationOptions
     public bool HasRealTime { get; init; } = true;
 
     /// <summary>False if the history does not say which client ran a transaction.</summary>
-    internal bool HasSessions { get; init; } = true;
+    public bool HasSessions { get; init; } = true;
 
     /// <summary>Whether no time is spent on other levels than <see cref="Level"/>, whose verdicts then mean nothing.</summary>
-    internal bool SkipsOtherLevels { get; init; }
+    public bool SkipsOtherLevels { get; init; }
 
     /// <summary>
     /// Whether to judge no more than Elle does: a level holds if inference finds nothing, and values that nobody wrote are ignored.
     /// </summary>
-    internal bool OnlyInfers { get; init; }
+    public bool OnlyInfers { get; init; }
 
-    internal Overwrites Overwrites { get; init; }
+    public Overwrites Overwrites { get; init; }
 
     /// <summary>Limits the search for a version order. Inference takes linear time and always finishes.</summary>
     public TimeSpan TimeLimit { get; init; } = TimeSpan.FromMinutes(1);
@@ -33,7 +33,7 @@ public sealed record IsolationOptions
 }
 
 /// <summary>Which steps of a transaction prove that one write to a register came after another, even at the weakest level.</summary>
-internal enum Overwrites
+public enum Overwrites
 {
     None,
 
@@ -55,7 +55,7 @@ public sealed record IsolationResult(IReadOnlyDictionary<IsolationLevel, bool?> 
     public int Judged { get; init; }
 
     /// <summary>How many transactions of unknown outcome were left out, because nobody read what they wrote.</summary>
-    internal int LeftOut { get; init; }
+    public int LeftOut { get; init; }
 
     /// <summary>The levels that are undecided only because the history has no real time, or no clients. <see cref="Strongest"/> skips them.</summary>
     public Seq<IsolationLevel> Untimed { get; init; }
@@ -92,7 +92,7 @@ public sealed record Anomaly(string Name, IsolationLevel RulesOut, string Summar
     public Seq<Seq<Dependency>> Cycles { get; init; }
 
     /// <summary>The steps that the summary refers to.</summary>
-    internal Seq<Citation> Cited { get; init; }
+    public Seq<Citation> Cited { get; init; }
 
     /// <summary>The name that explanations use for the transaction at this index: T1 for index 0.</summary>
     public static string NameOf(int transaction) => $"T{transaction + 1}";

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>A history of transactions as the judge reads it: from a <see cref="History"/>, or from <see cref="PackedTxns"/>.</summary>
-internal abstract class TxnHistory
+public abstract class TxnHistory
 {
     public abstract int Count { get; }
 

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>Transfers between accounts, and reads of all balances at once. Whatever became of a transfer, the sum stays the same.</summary>
-internal sealed class BankJudge()
+public sealed class BankJudge()
     : PlainJudge("bank", "Every read of all accounts has the same sum, and no account is overdrawn.", "transfer", "read")
 {
     private const int MaxTransfersShown = 4;

@@ -3,9 +3,9 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>The answer is the value itself, or Maelstrom's message with the value under <c>echo</c>.</summary>
-internal sealed class EchoJudge() : PlainJudge("echo", "Every request is answered with its own value.", "echo")
+public sealed class EchoJudge() : PlainJudge("echo", "Every request is answered with its own value.", "echo")
 {
-    internal override bool MayBeKeyed => false;
+    public override bool MayBeKeyed => false;
 
     private protected override void Judge(List<PlainOperation> operations, PlainFindings findings)
     {

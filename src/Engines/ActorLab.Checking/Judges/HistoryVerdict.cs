@@ -2,23 +2,15 @@ using ActorLab.Core;
 
 namespace ActorLab.Checking;
 
-/// <summary>A judge's verdict on a history. A history that offers no evidence is undecided.</summary>
-public enum HistoryStanding
-{
-    Holds,
-    Broken,
-    Undecided,
-}
-
 /// <summary>One judge's verdict on a history.</summary>
 /// <param name="Judge">Its name, as in <c>lab judge NAME</c>.</param>
-/// <param name="Standing">The verdict.</param>
+/// <param name="Kind">Holds, violated or undecided. A history that offers no evidence is undecided.</param>
 /// <param name="Sentence">The first impossible answer, or how much was judged, or why nothing was decided.</param>
 /// <param name="Judged">How many answers the verdict rests on.</param>
-public sealed record HistoryVerdict(string Judge, HistoryStanding Standing, string Sentence, long Judged)
+public sealed record HistoryVerdict(string Judge, VerdictKind Kind, string Sentence, long Judged)
 {
     /// <summary>
-    /// When the first impossible answer arrived, in the history's time; null unless the verdict is <see cref="HistoryStanding.Broken"/>.
+    /// When the first impossible answer arrived, in the history's time; null unless the verdict is <see cref="VerdictKind.Violated"/>.
     /// </summary>
     public long? At { get; init; }
 
@@ -34,11 +26,11 @@ public sealed record HistoryVerdict(string Judge, HistoryStanding Standing, stri
     public Seq<string> Remarks { get; init; }
 
     /// <summary>What the judge has found, one by one. See <see cref="PlainOptions.KeepsCases"/>.</summary>
-    internal Seq<PlainCase> Cases { get; init; }
+    public Seq<PlainCase> Cases { get; init; }
 }
 
 /// <summary>One element, answer or violation.</summary>
 /// <param name="Kind">Such as <c>lost</c>.</param>
 /// <param name="Value">What it is about.</param>
 /// <param name="Amount">A stable element's latency in microseconds, a counter's sum, or an operation's index in the history.</param>
-internal readonly record struct PlainCase(string Kind, Edn Value, long Amount);
+public readonly record struct PlainCase(string Kind, Edn Value, long Amount);

@@ -6,7 +6,7 @@ namespace ActorLab.Checking;
 /// <param name="Judge">As in <c>lab judge NAME</c>.</param>
 /// <param name="Switches">Each a name and perhaps a value, such as <c>--model kv</c>.</param>
 /// <param name="Why">Such as <c>for add and read</c>.</param>
-internal sealed record JudgeChoice(string Judge, IReadOnlyList<string[]> Switches, string Why)
+public sealed record JudgeChoice(string Judge, IReadOnlyList<string[]> Switches, string Why)
 {
     public const string Linearizable = "linearizable";
     public const string Isolation = "isolation";
@@ -55,7 +55,7 @@ internal sealed record JudgeChoice(string Judge, IReadOnlyList<string[]> Switche
         return words.Count == 0 && (judge is Linearizable or Isolation || PlainJudges.All.Any(known => known.Name == judge))
             && !switches.Exists(one => one is [_, ['-', not (>= '0' and <= '9'), ..]])
             ? new JudgeChoice(judge, switches, "as the file says")
-            : throw new FormatException($"Line {line}: \"{SafeText.Shorten(text, 60)}\" is not a judge with its switches.");
+            : throw new FormatException($"Line {line}: \"{SafeText.Shorten(text, 60)}\" is not a checker with its switches.");
     }
 
     private sealed class Clues

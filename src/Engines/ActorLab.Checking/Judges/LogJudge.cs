@@ -6,11 +6,11 @@ namespace ActorLab.Checking;
 /// Logs in the manner of Kafka, one for each key. A value is a list of steps: <c>[:send key message]</c>, answered by
 /// <c>[:send key [offset message]]</c>, and <c>[:poll]</c>, answered by <c>[:poll {key [[offset message] ...]}]</c>. Offsets may have gaps.
 /// </summary>
-internal sealed class LogJudge() : PlainJudge(
+public sealed class LogJudge() : PlainJudge(
     "log", "Every message has one offset, and each client polls the messages in order, without skipping any.",
     "send", "poll", "txn", "assign", "subscribe", "crash", "debug-topic-partitions")
 {
-    internal override bool MayBeKeyed => false;
+    public override bool MayBeKeyed => false;
 
     private protected override void Judge(List<PlainOperation> operations, PlainFindings findings)
     {

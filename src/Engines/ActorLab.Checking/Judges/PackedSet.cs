@@ -9,7 +9,7 @@ namespace ActorLab.Checking;
 /// <param name="bits">The numbers.</param>
 /// <param name="others">Elements that nobody can have added.</param>
 /// <param name="doubled">The first number that was there twice; null if none was.</param>
-internal sealed class PackedSet(ulong[] bits, Edn[] others, int? doubled) : IEnumerable<Edn>
+public sealed class PackedSet(ulong[] bits, Edn[] others, int? doubled) : IEnumerable<Edn>
 {
     private readonly ulong[] _bits = bits;
 

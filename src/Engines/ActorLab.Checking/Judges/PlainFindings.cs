@@ -108,13 +108,13 @@ internal sealed class PlainFindings(PlainOptions options)
 
         if (_keysJudged > 0 && _keysJudged < _keys)
         {
-            Remarks.Add($"{_keys - _keysJudged:N0} of {_keys:N0} keys had nothing to judge.");
+            Remarks.Add($"{_keys - _keysJudged:N0} of {_keys:N0} keys had nothing to check.");
         }
 
-        var (standing, sentence) = _first is { } first ? (HistoryStanding.Broken, first.Sentence)
-            : _doubt is not null ? (HistoryStanding.Undecided, _doubt)
-            : _judged == 0 ? (HistoryStanding.Undecided, $"{sentences.Lacks}, so there is nothing to judge.")
-            : (HistoryStanding.Holds, sentences.Holds);
+        var (standing, sentence) = _first is { } first ? (VerdictKind.Violated, first.Sentence)
+            : _doubt is not null ? (VerdictKind.Undecided, _doubt)
+            : _judged == 0 ? (VerdictKind.Undecided, $"{sentences.Lacks}, so there is nothing to check.")
+            : (VerdictKind.Holds, sentences.Holds);
         return new HistoryVerdict(judge, standing, sentence, _judged)
         {
             At = _first?.At,

@@ -18,19 +18,19 @@ public sealed record PlainOptions
     public bool AllowsNegative { get; init; }
 
     /// <summary>False if the times give only the order of events, so that latencies mean nothing.</summary>
-    internal bool HasTimes { get; init; } = true;
+    public bool HasTimes { get; init; } = true;
 
     /// <summary>The only kinds of violation that count, by the judge's names for them; null for the usual ones.</summary>
-    internal string[]? Only { get; init; }
+    public string[]? Only { get; init; }
 
     /// <summary>Whether the last read of a set decides what is lost even if there are final reads, as in Jepsen.</summary>
-    internal bool LastReadDecides { get; init; }
+    public bool LastReadDecides { get; init; }
 
     /// <summary>Whether a write that is unseen only because the final reads failed breaks the history, as it does in Maelstrom.</summary>
-    internal bool UnconfirmedBreaks { get; init; }
+    public bool UnconfirmedBreaks { get; init; }
 
     /// <summary>Whether to fill <see cref="HistoryVerdict.Cases"/>.</summary>
-    internal bool KeepsCases { get; init; }
+    public bool KeepsCases { get; init; }
 }
 
 /// <summary>The judges of Jepsen's and Maelstrom's simple workloads.</summary>
@@ -46,7 +46,7 @@ public static class PlainJudges
     /// <exception cref="ArgumentException">No judge has that name.</exception>
     public static PlainJudge Named(string name) => All.FirstOrDefault(judge => judge.Name == name)
         ?? throw new ArgumentException(
-            $"There is no judge \"{SafeText.Shorten(name, 60)}\". Known: {string.Join(", ", All.Select(one => one.Name))}.");
+            $"There is no checker \"{SafeText.Shorten(name, 60)}\". Known: {string.Join(", ", All.Select(one => one.Name))}.");
 }
 
 /// <summary>
@@ -66,10 +66,10 @@ public abstract class PlainJudge
     public string Claim { get; }
 
     /// <summary>The functions that it looks at; all if there are none.</summary>
-    internal string[] Functions { get; }
+    public string[] Functions { get; }
 
     /// <summary>Whether values that are all pairs mean [key value].</summary>
-    internal virtual bool MayBeKeyed => true;
+    public virtual bool MayBeKeyed => true;
 
     /// <summary>
     /// Judges each key on its own. Operations with other functions, or other commands, are left out, and a remark says so.
@@ -133,6 +133,6 @@ public abstract class PlainJudge
     }
 
     private string LeftOut(Dictionary<string, int> functions) =>
-        $"Left out: {Counted.Of(functions.Values.Sum(), "operation")} that the judge {Name} does not know "
+        $"Left out: {Counted.Of(functions.Values.Sum(), "operation")} that the checker {Name} does not know "
         + $"({SafeText.Shorten(string.Join(", ", functions.Keys.Take(8)), 100)}). The verdict assumes that they change nothing.";
 }

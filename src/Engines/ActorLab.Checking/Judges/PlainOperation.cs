@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>An operation whose command is a <see cref="PlainCall"/>, with its index in the history.</summary>
-internal readonly record struct PlainOperation(int Place, HistoryOperation Operation)
+public readonly record struct PlainOperation(int Place, HistoryOperation Operation)
 {
     public PlainCall Call => (PlainCall)Operation.Command;
 
@@ -36,5 +36,5 @@ internal readonly record struct PlainOperation(int Place, HistoryOperation Opera
     public static string NameOf(Address client) =>
         SafeText.Shorten(string.IsNullOrEmpty(client.Role) ? $"process {client}" : $"{client}", 60);
 
-    public UnjudgeableHistory Malformed(string what) => new(Place, $"The {SafeText.Shorten(F, 40)} by {Who} cannot be judged: {what}.");
+    public UnjudgeableHistory Malformed(string what) => new(Place, $"The {SafeText.Shorten(F, 40)} by {Who} cannot be checked: {what}.");
 }

@@ -70,7 +70,7 @@ internal sealed class SessionsJudge() : PlainJudge("sessions", "Each process rea
         {
             if (!IsWrite(operation))
             {
-                throw operation.Malformed("the judge sessions knows only read, write, get and put");
+                throw operation.Malformed("the checker sessions knows only read, write, get and put");
             }
 
             if (!operation.HasFailed && (operation.Value is Edn.Nil || !written.Add(operation.Value.Id())))

@@ -80,7 +80,7 @@ internal sealed class SetJudge() : PlainJudge(
         foreach (var add in operations.Where(one => one.F != "read"))
         {
             var value = add.F == "remove"
-                ? throw add.Malformed("this judge is for sets that only grow; convergence compares the replicas of any set")
+                ? throw add.Malformed("this checker is for sets that only grow; convergence compares the replicas of any set")
                 : add.Value is Edn.Nil ? throw add.Malformed("it has no value")
                 : add.Value;
             var element = elements.GetValueOrDefault(value.Id()) ?? (elements[value.Id()] = new SetElement(value));

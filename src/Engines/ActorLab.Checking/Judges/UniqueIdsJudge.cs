@@ -1,8 +1,8 @@
 namespace ActorLab.Checking;
 
-internal sealed class UniqueIdsJudge() : PlainJudge("unique-ids", "No id is handed out twice.", "generate")
+public sealed class UniqueIdsJudge() : PlainJudge("unique-ids", "No id is handed out twice.", "generate")
 {
-    internal override bool MayBeKeyed => false; // [node counter] is a common id.
+    public override bool MayBeKeyed => false; // [node counter] is a common id.
 
     private protected override void Judge(List<PlainOperation> operations, PlainFindings findings)
     {

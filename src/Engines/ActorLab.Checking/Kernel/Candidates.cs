@@ -1,10 +1,10 @@
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>A step to a world that was not known when the step was taken.</summary>
-internal readonly record struct Candidate(Fingerprint Fingerprint, long Parent, int Ordinal, int Chunk, int Offset, int Length);
+public readonly record struct Candidate(Fingerprint Fingerprint, long Parent, int Ordinal, int Chunk, int Offset, int Length);
 
 /// <summary>Candidates in the order of their parents, with their worlds.</summary>
-internal sealed class CandidateList
+public sealed class CandidateList
 {
     private Candidate[] _items = [];
     private int[] _worlds = [];

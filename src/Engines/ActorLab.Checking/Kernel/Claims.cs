@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>All that a space says of single worlds: its constraint, its properties, the predicates in its formulas.</summary>
-internal sealed class Claims
+public sealed class Claims
 {
     private readonly WorldView _view;
     private readonly List<(string Name, Func<IWorld, bool> Holds)> _claims = [];

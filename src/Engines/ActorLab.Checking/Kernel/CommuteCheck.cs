@@ -27,7 +27,7 @@ internal static class CommuteCheck
             {
                 Require(
                     starts.Contains(Successors.Of(space, Renamed(space, renaming, start))),
-                    $"{space.Name} is not symmetric: renaming interchangeable nodes changes the set of initial worlds.");
+                    $"{space.Name} is not symmetric: renaming interchangeable nodes changes the set of initial states.");
             }
         }
 
@@ -81,8 +81,8 @@ internal static class CommuteCheck
             var shifted = StepsOut(normal, successors);
             Require(
                 shifted.Select(one => Successors.Of(space, Normal(space, one))).Order(Comparer).SequenceEqual(expected),
-                $"The normalisation of {space.Name} does not commute with its steps: from a shifted world other steps are "
-                + "possible than from the world itself.");
+                $"The normalisation of {space.Name} does not commute with its steps: from a shifted state other steps are "
+                + "possible than from the state itself.");
             var claim = new Claims(space, withFormulas: !symmetry).Difference(world, normal);
             Require(
                 claim is null,
@@ -104,7 +104,7 @@ internal static class CommuteCheck
             successors.Load(Renamed(space, renaming, world));
             Require(
                 Fingerprints(successors).Order(Comparer).SequenceEqual(expected),
-                $"{space.Name} is not symmetric: from a world with its interchangeable nodes renamed other steps are possible.");
+                $"{space.Name} is not symmetric: from a state with its interchangeable nodes renamed other steps are possible.");
         }
     }
 

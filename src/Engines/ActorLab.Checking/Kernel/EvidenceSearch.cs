@@ -6,7 +6,7 @@ namespace ActorLab.Checking.Kernel;
 /// Looks for the events that test properties (see <see cref="Coverage"/>), in the worlds and steps of one thread. Evidence is not
 /// part of a world, and the search for it ends with the first find, so it changes no count. Properties are given by their index.
 /// </summary>
-internal sealed class EvidenceSearch
+public sealed class EvidenceSearch
 {
     private readonly List<(int Property, RememberedPredicate IsShown)> _inWorlds = [];
     private readonly List<int> _inTurns = [];

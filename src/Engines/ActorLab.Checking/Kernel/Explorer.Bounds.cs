@@ -44,7 +44,7 @@ internal sealed partial class Explorer
         }
         else if (Distinct >= _options.MaxStates)
         {
-            _stopped = $"{Distinct} worlds were found, and the limit is {_options.MaxStates}";
+            _stopped = $"{Distinct} states were found, and the limit is {_options.MaxStates}";
         }
         else if (_options.Cancellation.IsCancellationRequested)
         {
@@ -65,7 +65,7 @@ internal sealed partial class Explorer
         var wanted = (_generated * bytesOfStep) + (Distinct * bytesOfWorld) + MemoryBytes;
         return wanted <= _options.MemoryBytes
             ? null
-            : $"all worlds are known, but {who} the graph of all steps, with it about {wanted >> 20} MiB, "
+            : $"all states are known, but {who} the graph of all steps, with it about {wanted >> 20} MiB, "
                 + $"and {_options.MemoryBytes >> 20} MiB were given";
     }
 
@@ -74,7 +74,7 @@ internal sealed partial class Explorer
         if (_spill is null)
         {
             _spill = new SpillFile();
-            Warnings.Add("Memory is full: worlds that wait to be explored go to a temporary file, which is slower.");
+            Warnings.Add("Memory is full: states that wait to be explored go to a temporary file, which is slower.");
         }
 
         foreach (var shard in _shards)
@@ -84,7 +84,7 @@ internal sealed partial class Explorer
 
         if (MemoryBytes > _options.MemoryBytes)
         {
-            _stopped = $"the tables of worlds and steps alone take more than the {_options.MemoryBytes >> 20} MiB they were given";
+            _stopped = $"the tables of states and steps alone take more than the {_options.MemoryBytes >> 20} MiB they were given";
         }
     }
 

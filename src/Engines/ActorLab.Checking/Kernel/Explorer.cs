@@ -110,7 +110,7 @@ internal sealed partial class Explorer : IDisposable
             _waiting = level.Sum(block => (long)block.Block.Count);
             if (Depth == _options.MaxDepth)
             {
-                _stopped = $"worlds {_options.MaxDepth} steps deep were not explored further";
+                _stopped = $"states {_options.MaxDepth} steps deep were not explored further";
                 break;
             }
 

@@ -8,7 +8,7 @@ namespace ActorLab.Checking.Kernel;
 /// each token of the tail. A step changes a few of the terms, so that the fingerprint of the next world costs no more than
 /// what changed.
 /// </summary>
-internal readonly record struct Fingerprint(ulong High, ulong Low)
+public readonly record struct Fingerprint(ulong High, ulong Low)
 {
     private const ulong TailSalt = 0x7461_696c_0000_0000;
 

@@ -2,7 +2,7 @@ namespace ActorLab.Checking.Kernel;
 
 /// <summary>The worlds of one shard that wait to be explored, and where they are kept, those explored before.</summary>
 /// <param name="keeps">Whether all worlds are kept.</param>
-internal sealed class Frontier(bool keeps) : IDisposable
+public sealed class Frontier(bool keeps) : IDisposable
 {
     private const int SmallestChunk = 1 << 12;
     private const int LargestChunk = 1 << 20;
@@ -102,7 +102,7 @@ internal sealed class Frontier(bool keeps) : IDisposable
 }
 
 /// <summary>A temporary file for worlds that memory has no room for; it is gone with the process.</summary>
-internal sealed class SpillFile : IDisposable
+public sealed class SpillFile : IDisposable
 {
     private readonly FileStream _stream = new(
         Path.Combine(Path.GetTempPath(), $"actorlab-{Guid.NewGuid():N}.frontier"),

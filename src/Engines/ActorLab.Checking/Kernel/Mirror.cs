@@ -91,7 +91,7 @@ internal sealed class Mirror(StateSpace space)
 
     private void RequireSameSteps(int expected, int found) => Require(
         _expected.AsSpan(0, expected).SequenceEqual(_found.AsSpan(0, found)),
-        "from a world with its interchangeable nodes renamed other steps are possible");
+        "from a state with its interchangeable nodes renamed other steps are possible");
 
     /// <summary>Of the worlds that steps lead to, renamed, in order; by renaming 0 as they are.</summary>
     private bool TryFingerprints(int renaming, Successors steps, bool learn, out int count)

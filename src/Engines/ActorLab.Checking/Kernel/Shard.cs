@@ -2,7 +2,7 @@ namespace ActorLab.Checking.Kernel;
 
 /// <summary>A share of the worlds, chosen by their fingerprints: the table, and the worlds not yet explored.</summary>
 /// <param name="keeps">Whether all worlds are kept.</param>
-internal sealed class Shard(bool keeps) : IDisposable
+public sealed class Shard(bool keeps) : IDisposable
 {
     private const int PrefetchAhead = 12;
     private List<(int Property, long Number, string? Error)> _decisions = [];

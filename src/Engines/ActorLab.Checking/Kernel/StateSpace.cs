@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>What the tail of a world holds, behind its fixed slots.</summary>
-internal enum TailKind
+public enum TailKind
 {
     /// <summary>There is none.</summary>
     None,
@@ -24,7 +24,7 @@ internal enum TailKind
 /// changes what is shared and gives out numbers: it happens on one thread at a time, in an order that does not depend
 /// on the number of threads. Everything else may be done by several threads at once.
 /// </summary>
-internal abstract class StateSpace
+public abstract class StateSpace
 {
     public abstract string Name { get; }
 
@@ -160,7 +160,7 @@ internal abstract class StateSpace
 }
 
 /// <summary>A world as properties and constraints read it; it keeps a list of the slots that were read.</summary>
-internal abstract class WorldView : IWorld
+public abstract class WorldView : IWorld
 {
     private int[] _world = [];
     private int[] _readIn = [];

@@ -176,7 +176,7 @@ internal sealed class Storyteller(StateSpace space)
             {
                 throw new InvalidOperationException(
                     $"{space.Name} does not commute with its symmetry or normalisation: a step out of a representative has no "
-                    + "counterpart in the world that it stands for.");
+                    + "counterpart in the state that it stands for.");
             }
 
             concrete.Add(found);

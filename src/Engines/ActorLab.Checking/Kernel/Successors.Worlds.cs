@@ -1,7 +1,7 @@
 namespace ActorLab.Checking.Kernel;
 
 /// <content>Building and fingerprinting whole worlds.</content>
-internal sealed partial class Successors
+public sealed partial class Successors
 {
     /// <summary>Takes the starts of the space, and learns what there is to learn.</summary>
     public void LoadStarts()

@@ -6,7 +6,7 @@ namespace ActorLab.Checking.Kernel;
 /// The steps out of one world: for each its label, its fingerprint, and what it changes. The next world itself is built
 /// only when somebody asks for it. Used by one thread, again and again.
 /// </summary>
-internal sealed partial class Successors(StateSpace space)
+public sealed partial class Successors(StateSpace space)
 {
     private readonly StateSpace _space = space;
     private readonly TailKind _tail = space.Tail;

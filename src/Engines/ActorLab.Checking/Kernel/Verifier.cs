@@ -37,7 +37,7 @@ internal sealed class NondeterministicPredicate(string name) : ArgumentException
     $"{name} is not deterministic: given the same values twice, it went on to read different things. It may depend on its argument only.");
 
 /// <summary>Evaluates constraint, valid ends and properties of one space; for one thread.</summary>
-internal sealed class Verifier
+public sealed class Verifier
 {
     private readonly RememberedPredicate? _constraint;
     private readonly RememberedPredicate? _validEnd;

@@ -8,10 +8,10 @@ namespace ActorLab.Checking.Kernel;
 /// <param name="Label">The space's number for what happens.</param>
 /// <param name="Step">It as a story tells it. A start has only <see cref="StoryStep.Boots"/>.</param>
 /// <param name="World">Where it leads; null if it fails.</param>
-internal sealed record Offer(string Move, int Ordinal, int Label, Lazy<StoryStep> Step, int[]? World);
+public sealed record Offer(string Move, int Ordinal, int Label, Lazy<StoryStep> Step, int[]? World);
 
 /// <summary>Takes the checker's steps one at a time. Its numbers depend on what its space has seen, so steps go by their names.</summary>
-internal sealed class Walker(StateSpace space)
+public sealed class Walker(StateSpace space)
 {
     private const int MaxStarts = 1_000;
 

@@ -6,7 +6,7 @@ namespace ActorLab.Checking.Kernel;
 /// Worlds of one shard with successive numbers, written in bytes: each its length and then its values, seven bits to a
 /// byte. Written by one thread, read by several; given back when all its blocks were explored.
 /// </summary>
-internal sealed unsafe class WorldChunk : IDisposable
+public sealed unsafe class WorldChunk : IDisposable
 {
     private byte* _bytes;
     private SpillFile? _file;
@@ -117,7 +117,7 @@ internal sealed unsafe class WorldChunk : IDisposable
 /// <param name="End">Where in it they end.</param>
 /// <param name="First">The number of the first world within its shard.</param>
 /// <param name="Count">How many there are.</param>
-internal readonly record struct WorldBlock(WorldChunk Chunk, int Start, int End, long First, int Count)
+public readonly record struct WorldBlock(WorldChunk Chunk, int Start, int End, long First, int Count)
 {
     /// <summary>A block is closed at so many worlds.</summary>
     public const int Capacity = 128;
@@ -126,7 +126,7 @@ internal readonly record struct WorldBlock(WorldChunk Chunk, int Start, int End,
 }
 
 /// <summary>Reads the worlds of a block, one after the other.</summary>
-internal ref struct WorldReader(ReadOnlySpan<byte> bytes)
+public ref struct WorldReader(ReadOnlySpan<byte> bytes)
 {
     private readonly ReadOnlySpan<byte> _bytes = bytes;
     private int _at;

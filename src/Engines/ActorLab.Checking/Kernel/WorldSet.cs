@@ -8,7 +8,7 @@ namespace ActorLab.Checking.Kernel;
 /// most three quarters of them taken, and 8 bytes a world. Of the 128 bits of a fingerprint 88 are kept and 4 more choose the
 /// shard: among 10^9 worlds the chance that any two are taken for one is about 10^-10. One writer, or any number of readers.
 /// </summary>
-internal sealed unsafe class WorldSet : IDisposable
+public sealed unsafe class WorldSet : IDisposable
 {
     /// <summary>The number of a world that was generated and lies outside the constraint.</summary>
     public const long Outside = NumberMask - 1;
@@ -67,7 +67,7 @@ internal sealed unsafe class WorldSet : IDisposable
     {
         if (ordinal >= MostOrdinals)
         {
-            throw new NotSupportedException($"A world has more than {MostOrdinals} steps out of it.");
+            throw new NotSupportedException($"A state has more than {MostOrdinals} steps out of it.");
         }
 
         if ((_taken + 1) * 4 > _size * 3)

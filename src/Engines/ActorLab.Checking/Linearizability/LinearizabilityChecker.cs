@@ -10,14 +10,14 @@ namespace ActorLab.Checking;
 /// </summary>
 public static class LinearizabilityChecker
 {
-    /// <summary>Judges a history; the verdict is certain unless it is <see cref="LinearizabilityVerdict.Unknown"/>.</summary>
+    /// <summary>Judges a history; the verdict is certain unless it is <see cref="VerdictKind.Undecided"/>.</summary>
     /// <exception cref="ArgumentException">An operation is not supported by the model, or ends before it begins.</exception>
     public static LinearizabilityResult Check(History history, HistoryModel model, LinearizabilityOptions? options = null)
     {
         options ??= LinearizabilityOptions.Default;
         var watch = Stopwatch.StartNew();
         var limits = new SearchLimits(options.TimeLimit, options.MemoryBytes, options.Cancellation);
-        var (objects, configurations, verdict) = (new List<ObjectJudgement>(), 0L, LinearizabilityVerdict.Linearizable);
+        var (objects, configurations, verdict) = (new List<ObjectJudgement>(), 0L, VerdictKind.Holds);
         string? reason = null;
         var (judged, ignored) = (0, 0);
         var parts = Split(history, model);
@@ -26,16 +26,16 @@ public static class LinearizabilityChecker
         {
             var (judgement, entered, answers, others) = helpers.Take(part) ?? Judge(history, parts[part], model, limits, explains: true);
             configurations += entered;
-            judged += judgement.Verdict == LinearizabilityVerdict.Unknown ? 0 : answers;
+            judged += judgement.Verdict == VerdictKind.Undecided ? 0 : answers;
             ignored += others;
             objects.Add(judgement);
-            if (judgement.Verdict == LinearizabilityVerdict.NotLinearizable)
+            if (judgement.Verdict == VerdictKind.Violated)
             {
                 (verdict, reason) = (judgement.Verdict, null);
                 break;
             }
 
-            if (judgement.Verdict == LinearizabilityVerdict.Unknown)
+            if (judgement.Verdict == VerdictKind.Undecided)
             {
                 verdict = judgement.Verdict;
                 reason ??= limits.Reason;
@@ -43,10 +43,10 @@ public static class LinearizabilityChecker
         }
 
         var result = new LinearizabilityResult(verdict, objects.ToSeq(), reason, configurations, watch.Elapsed) { Judged = judged, Ignored = ignored };
-        return verdict != LinearizabilityVerdict.Linearizable || judged > 0 ? result : result with
+        return verdict != VerdictKind.Holds || judged > 0 ? result : result with
         {
-            Verdict = LinearizabilityVerdict.Unknown,
-            Reason = $"No operation {(ignored > 0 ? "that the model judges " : "")}completed with ok, so there is nothing to judge.",
+            Verdict = VerdictKind.Undecided,
+            Reason = $"No operation {(ignored > 0 ? "that the model covers " : "")}completed with ok, so there is nothing to check.",
             LacksEvidence = true,
         };
     }
@@ -110,9 +110,9 @@ public static class LinearizabilityChecker
         var search = new Search(calls, specification, limits);
         var judgement = search.Run(calls.Returned) switch
         {
-            SearchEnd.Found => new ObjectJudgement(name, LinearizabilityVerdict.Linearizable, OrderOf(search, calls, places), null),
-            SearchEnd.Exhausted when explains => Explain(name, places, calls, specification, search.Furthest, limits),
-            _ => new ObjectJudgement(name, LinearizabilityVerdict.Unknown, [], null),
+            LinearizationEnd.Found => new ObjectJudgement(name, VerdictKind.Holds, OrderOf(search, calls, places), null),
+            LinearizationEnd.Exhausted when explains => Explain(name, places, calls, specification, search.Furthest, limits),
+            _ => new ObjectJudgement(name, VerdictKind.Undecided, [], null),
         };
         return new SearchResult(judgement, search.Configurations, calls.Returned, operations.Count(one => one.Outcome == Outcome.Ok) - calls.Returned);
     }
@@ -131,10 +131,10 @@ public static class LinearizabilityChecker
             var middle = longest + ((fails - longest) / 2);
             switch (new Search(calls, specification, time).Run(middle))
             {
-                case SearchEnd.Found:
+                case LinearizationEnd.Found:
                     longest = middle;
                     break;
-                case SearchEnd.Exhausted:
+                case LinearizationEnd.Exhausted:
                     fails = middle;
                     break;
                 default:
@@ -152,7 +152,7 @@ public static class LinearizabilityChecker
             .Concat(Enumerable.Range(calls.Returned, calls.OptionalOpened[longest]))
             .Select(call => places[calls.Operation[call]])
             .Where(place => !placed.Contains(place) && place != places[calls.Operation[longest]]);
-        return new ObjectJudgement(name, LinearizabilityVerdict.NotLinearizable, order, new BrokenPrefix(
+        return new ObjectJudgement(name, VerdictKind.Violated, order, new BrokenPrefix(
             places[calls.Operation[longest]], open.ToSeq(), specification.Describe(search.State), isLongest));
     }
 

@@ -2,16 +2,6 @@ using ActorLab.Core;
 
 namespace ActorLab.Checking;
 
-/// <summary>Whether a history is linearizable.</summary>
-public enum LinearizabilityVerdict
-{
-    Linearizable,
-    NotLinearizable,
-
-    /// <summary>A limit was reached before the search could decide, or no operation had an answer to judge.</summary>
-    Unknown,
-}
-
 /// <summary>The time, memory and threads that a linearizability check may use.</summary>
 public sealed record LinearizabilityOptions
 {
@@ -32,25 +22,25 @@ public sealed record LinearizabilityOptions
 }
 
 /// <summary>The result of a linearizability check.</summary>
-/// <param name="Verdict">The verdict on the whole history.</param>
+/// <param name="Verdict">Whether the whole history is linearizable. It is undecided if a limit was reached, or nothing was answered.</param>
 /// <param name="Objects">The result for each object, up to the first that is not linearizable.</param>
 /// <param name="Reason">Why the verdict is unknown, as a sentence; null if it is known.</param>
 /// <param name="Configurations">How many configurations the searches visited.</param>
 /// <param name="Elapsed">How long it took.</param>
 public sealed record LinearizabilityResult(
-    LinearizabilityVerdict Verdict, Seq<ObjectJudgement> Objects, string? Reason, long Configurations, TimeSpan Elapsed)
+    VerdictKind Verdict, Seq<ObjectJudgement> Objects, string? Reason, long Configurations, TimeSpan Elapsed)
 {
     /// <summary>How many answers were judged: those of the objects that have a verdict, without the ones that the model ignores.</summary>
     public int Judged { get; init; }
 
     /// <summary>How many answers the model ignores, such as those of stale reads.</summary>
-    internal int Ignored { get; init; }
+    public int Ignored { get; init; }
 
     /// <summary>True if the verdict is unknown because there was nothing to judge.</summary>
-    internal bool LacksEvidence { get; init; }
+    public bool LacksEvidence { get; init; }
 
     /// <summary>The object that is not linearizable; null if there is none.</summary>
-    public ObjectJudgement? Culprit => Objects.FirstOrDefault(one => one.Verdict == LinearizabilityVerdict.NotLinearizable);
+    public ObjectJudgement? Culprit => Objects.FirstOrDefault(one => one.Verdict == VerdictKind.Violated);
 }
 
 /// <summary>The result for the operations on one object. Operations are identified by their indexes in the history.</summary>
@@ -61,7 +51,7 @@ public sealed record LinearizabilityResult(
 /// Otherwise, a valid order of its longest linearizable prefix.
 /// </param>
 /// <param name="Broken">Where the operations stop being linearizable; null if no violation was found.</param>
-public sealed record ObjectJudgement(string? Object, LinearizabilityVerdict Verdict, Seq<int> Order, BrokenPrefix? Broken);
+public sealed record ObjectJudgement(string? Object, VerdictKind Verdict, Seq<int> Order, BrokenPrefix? Broken);
 
 /// <summary>Where the operations on one object stop being linearizable.</summary>
 /// <param name="Operation">

@@ -1,7 +1,7 @@
 namespace ActorLab.Checking;
 
 /// <summary>How a search ended.</summary>
-internal enum SearchEnd
+internal enum LinearizationEnd
 {
     Found,
     Exhausted,
@@ -65,7 +65,7 @@ internal sealed class Search
     public PlainList<int> Order => _trail;
 
     /// <summary>Looks for an order of all that returned before <paramref name="goal"/>.</summary>
-    public SearchEnd Run(int goal)
+    public LinearizationEnd Run(int goal)
     {
         (_goal, _depth) = (goal, -1);
         Enter(0, _specification.Initial, Specification.None);
@@ -74,12 +74,12 @@ internal sealed class Search
             ref var frame = ref _frames[_depth];
             if (frame.At >= goal)
             {
-                return SearchEnd.Found;
+                return LinearizationEnd.Found;
             }
 
             if ((++_steps & 0xFFF) == 0 && _limits.AreHit(_visited.Bytes))
             {
-                return SearchEnd.Limit;
+                return LinearizationEnd.Limit;
             }
 
             if (!Next(ref frame, out var call, out var state))
@@ -96,7 +96,7 @@ internal sealed class Search
             Try(frame.At, frame.State, call, state);
         }
 
-        return SearchEnd.Exhausted;
+        return LinearizationEnd.Exhausted;
     }
 
     private Span<ulong> BitsOf(int depth) => new(_bits, depth * _words, _words);

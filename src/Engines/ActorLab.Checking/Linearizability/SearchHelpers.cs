@@ -52,7 +52,7 @@ internal sealed class SearchHelpers : IDisposable
         {
             while (!_stop.IsCancellationRequested && Interlocked.Decrement(ref _back) is var index && index > _front)
             {
-                if (search(index, limits) is { Judgement.Verdict: LinearizabilityVerdict.Linearizable } result)
+                if (search(index, limits) is { Judgement.Verdict: VerdictKind.Holds } result)
                 {
                     Volatile.Write(ref _results[index], result);
                 }

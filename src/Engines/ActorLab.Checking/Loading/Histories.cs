@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorLab.Console;
 using ActorLab.Core;
 
 namespace ActorLab.Checking;
@@ -37,14 +36,14 @@ public static class Histories
         TxnFile.Load(path, packs: false) is { HasRealTime: true, HasProcesses: true } file
             ? file.History
             : throw new FormatException(
-                $"{SafeText.Shorten(path, 200)} lacks invocations or processes; lab judge isolation judges such a file.");
+                $"{SafeText.Shorten(path, 200)} lacks invocations or processes; lab judge isolation checks such a file.");
 
-    internal static FileHistory Load(string path, IWords words, bool mayBeKeyed, string format, string keyed) => Read(
+    public static FileHistory Load(string path, IWords words, bool mayBeKeyed, string format, string keyed) => Read(
         path, text => new HistoryReader(words, keepsTimes: words is PlainWords).Read(
             ReadAhead.Of(HistoryText.Read(text, format)), keyed == KeyedValues.Auto && !mayBeKeyed ? KeyedValues.No : keyed));
 
     /// <exception cref="FormatException">The file is missing, damaged, too large or empty.</exception>
-    internal static FileHistory Read(string path, Func<Stream, FileHistory> parse)
+    internal static FileHistory Read(string path, Func<TextReader, FileHistory> parse)
     {
         var watch = Stopwatch.StartNew();
         var history = Open(path, parse);
@@ -53,7 +52,7 @@ public static class Histories
 
     /// <summary>Opens a file for a parser, and turns what goes wrong into a sentence that names the file.</summary>
     /// <exception cref="FormatException">The file is missing, damaged or too large.</exception>
-    internal static T Open<T>(string path, Func<Stream, T> parse)
+    public static T Open<T>(string path, Func<TextReader, T> parse)
     {
         var name = SafeText.Shorten(path, 200);
         if (!File.Exists(path))
@@ -63,7 +62,7 @@ public static class Histories
 
         try
         {
-            using var text = new Utf8Stream(File.OpenRead(path), MaxBytes);
+            using var text = new StrictTextReader(File.OpenRead(path), MaxBytes);
             return parse(text);
         }
         catch (FormatException error)
@@ -80,6 +79,6 @@ public static class Histories
         $"{SafeText.Shorten(path, 200)} has no operations; a history is a log or a history.txt of Jepsen, maps in EDN, objects in JSON, "
         + "or lines such as w(1,1,0,0).");
 
-    internal static bool IsRegister(HistoryModel model) =>
+    public static bool IsRegister(HistoryModel model) =>
         model.Name == ValueModel.Register.Name || model.Name == ValueModel.CasRegister.Name;
 }

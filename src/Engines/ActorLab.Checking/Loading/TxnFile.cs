@@ -1,7 +1,7 @@
 namespace ActorLab.Checking;
 
 /// <summary>Histories of transactions in files. docs/reference/judge-isolation.md describes the formats.</summary>
-internal static class TxnFile
+public static class TxnFile
 {
     /// <param name="path">The file.</param>
     /// <param name="format">One of <see cref="HistoryText.Formats"/>.</param>

@@ -1,7 +1,7 @@
 namespace ActorLab.Checking.Kernel;
 
 /// <content>Finding steps that depend on more than their variables.</content>
-internal sealed partial class SharedSpace
+public sealed partial class SharedSpace
 {
     private const int MostSamples = 20_000;
 

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <content>Worlds that are the same modulo names.</content>
-internal sealed partial class SharedSpace
+public sealed partial class SharedSpace
 {
     private readonly Lazy<(int[] Slots, Func<NodeId, NodeId> Of, LongMap Values)[]> _renamings;
 

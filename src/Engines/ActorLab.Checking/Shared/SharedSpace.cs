@@ -9,7 +9,7 @@ namespace ActorLab.Checking.Kernel;
 /// The worlds of a model over shared variables. Each step remembers, as a tree of the slots that its body read, what came
 /// of it: worlds that agree on those are the same to it.
 /// </summary>
-internal sealed partial class SharedSpace : StateSpace
+public sealed partial class SharedSpace : StateSpace
 {
     private readonly Model _model;
     private readonly ValueTable[] _values;

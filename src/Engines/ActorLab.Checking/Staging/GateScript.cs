@@ -3,7 +3,6 @@ using ActorLab.Core;
 namespace ActorLab.Checking;
 
 /// <summary>A schedule cannot be staged; the sentence says at which step, and why.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class StagingFailed(string sentence) : Exception(sentence);
 
 /// <summary>A schedule that the pure roles and the real cluster can go through alike.</summary>
@@ -27,7 +26,7 @@ public sealed record GateScript(Seq<GateStep> Steps)
             }
             catch (StagingFailed failed)
             {
-                throw new StagingFailed($"Step {i + 1} of the counterexample, \"{story.Steps[i].Text}\", {failed.Message}");
+                throw new StagingFailed($"Step {i + 1}, \"{story.Steps[i].Text}\", {failed.Message}");
             }
         }
 

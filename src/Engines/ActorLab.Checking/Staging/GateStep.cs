@@ -8,7 +8,6 @@ namespace ActorLab.Checking;
 /// One step of a schedule in which nothing happens by itself: messages and timers wait until a step names them. A message
 /// is named by who sent it to whom and by the beginning of its canonical text; of several, the oldest is meant.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record GateStep
 {
     private GateStep()

@@ -303,5 +303,4 @@ public sealed class PureStage
 /// <param name="To">Whom it is for.</param>
 /// <param name="Message">What it says.</param>
 /// <param name="Text">The same in canonical text.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HeldEnvelope(Address From, Address To, object Message, string Text);

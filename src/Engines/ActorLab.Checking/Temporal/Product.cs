@@ -23,7 +23,7 @@ internal sealed class Product
         if ((long)graph.Count * _width > Array.MaxLength)
         {
             throw new NotSupportedException(
-                $"{graph.Count} worlds times the {automaton.Count} states of the automaton of a formula are too many to check it: "
+                $"{graph.Count} states times the {automaton.Count} states of the automaton of a formula are too many to check it: "
                 + "choose smaller parameters.");
         }
 

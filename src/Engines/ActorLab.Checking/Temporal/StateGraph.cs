@@ -8,7 +8,7 @@ namespace ActorLab.Checking.Kernel;
 /// All worlds within the constraint and all steps between them, in flat arrays: what temporal properties and valency read.
 /// Worlds are numbered shard by shard.
 /// </summary>
-internal sealed class StateGraph
+public sealed class StateGraph
 {
     private readonly StateSpace _space;
     private readonly IReadOnlyList<Shard> _shards;
@@ -186,7 +186,7 @@ internal sealed class StateGraph
                     {
                         throw new NotSupportedException(
                             $"{_space.Name} is checked modulo a shift of numbers that should only grow, but they fall when "
-                            + $"{LabelOf(label)} happens, so fair behaviours cannot be judged.");
+                            + $"{LabelOf(label)} happens, so fair behaviours cannot be checked.");
                     }
 
                     _edges.Add(new Edge(target, label, step, isShifted));
@@ -221,7 +221,7 @@ internal sealed class StateGraph
 /// <param name="Target">The world.</param>
 /// <param name="Label">Of the step.</param>
 /// <param name="Step">The ordinal, with a bit that says whether the world was shifted.</param>
-internal readonly record struct Edge(int Target, int Label, int Step)
+public readonly record struct Edge(int Target, int Label, int Step)
 {
     private const int ShiftedBit = 1 << 30;
 
@@ -240,4 +240,4 @@ internal readonly record struct Edge(int Target, int Label, int Step)
 /// <summary>Takes a world.</summary>
 /// <param name="number">Of the world.</param>
 /// <param name="world">Valid until the call returns.</param>
-internal delegate void WorldVisitor(int number, ReadOnlySpan<int> world);
+public delegate void WorldVisitor(int number, ReadOnlySpan<int> world);

@@ -4,7 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>The steps of a graph, by the world that they lead to.</summary>
-internal sealed class StepsInto
+public sealed class StepsInto
 {
     private readonly int[] _first;
     private readonly int[] _from;
@@ -66,7 +66,7 @@ internal sealed class StepsInto
 /// The set V of section 3 of Fischer, Lynch and Paterson for every world: the decisions of the worlds that can be reached
 /// from it, itself included. A world is bivalent with two of them or more.
 /// </summary>
-internal sealed class ReachableDecisions
+public sealed class ReachableDecisions
 {
     private const int Most = 64;
     private readonly StateGraph _graph;

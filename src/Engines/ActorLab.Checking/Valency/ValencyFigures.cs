@@ -4,7 +4,7 @@ using ActorLab.Core.Figures;
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>The configurations around a run, coloured by valency, and the diagrams of FLP's three lemmas at its last one.</summary>
-internal sealed class ValencyFigures(ValencyMap map)
+public sealed class ValencyFigures(ValencyMap map)
 {
     private const int MaxNext = 7;
     private const int MaxStarts = 16;

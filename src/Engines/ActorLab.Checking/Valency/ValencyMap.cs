@@ -3,10 +3,10 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>A world, as FLP calls it, with the step that led to it. Its number is -1 beyond the bounds.</summary>
-internal sealed record Configuration(Offer Offer, int Number);
+public sealed record Configuration(Offer Offer, int Number);
 
 /// <summary>All worlds of a consensus scenario with their valencies, kept so that a run can be followed through them.</summary>
-internal sealed class ValencyMap : IDisposable
+public sealed class ValencyMap : IDisposable
 {
     public const long MaxWorlds = 120_000;
 

@@ -30,7 +30,7 @@ public sealed record Lemma2(Story? Bivalent, AdjacentStarts? Adjacent);
 public sealed record LastEvent(string Event, Story Story, int From)
 {
     /// <summary>Whether applying the event at once leads to a world that may be bivalent beyond the bounds.</summary>
-    internal bool IsOpen { get; init; }
+    public bool IsOpen { get; init; }
 }
 
 /// <summary>A counterexample to Lemma 3: a bivalent world and an event that always ends bivalence, whatever steps come before it.</summary>
@@ -120,8 +120,8 @@ public sealed record ValencyResult(long Distinct, long Generated, int Depth, boo
     public Seq<string> Remarks { get; init; }
 
     /// <summary><see cref="Worlds"/>, with the <see cref="Open"/> ones in classes of their own.</summary>
-    internal Seq<ValencyClass> KnownWorlds { get; init; }
+    public Seq<ValencyClass> KnownWorlds { get; init; }
 
     /// <summary>The same for <see cref="Starts"/>.</summary>
-    internal Seq<ValencyClass> KnownStarts { get; init; }
+    public Seq<ValencyClass> KnownStarts { get; init; }
 }

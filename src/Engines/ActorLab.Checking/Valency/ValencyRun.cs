@@ -20,7 +20,7 @@ internal sealed class ValencyRun
 
         if (options.Symmetry)
         {
-            throw new ArgumentException("Valency tells worlds apart that differ in names only: ask for it without symmetry.");
+            throw new ArgumentException("Valency tells states apart that differ in names only: ask for it without symmetry.");
         }
 
         _scenario = scenario with { Properties = [], RoundsCommute = false }; // Its events are single deliveries, in any order.
@@ -143,13 +143,13 @@ internal sealed class ValencyRun
         if (_scenario.Bounds is not null)
         {
             yield return decisions.Open == 0
-                ? "A constraint bounds the worlds, and no world with fewer than two decisions leads out of it: the valencies are exact."
-                : $"A constraint bounds the worlds: {decisions.Open} with fewer than two decisions lead out of it, and may have more.";
+                ? "A constraint bounds the states, and no state with fewer than two decisions leads out of it: the valencies are exact."
+                : $"A constraint bounds the states: {decisions.Open} with fewer than two decisions lead out of it, and may have more.";
         }
 
         if (_scenario.Normalisation is not null)
         {
-            yield return "Worlds are counted modulo a shift of numbers that grow forever, after a spot check that it commutes with the steps.";
+            yield return "States are counted modulo a shift of numbers that grow forever, after a spot check that it commutes with the steps.";
         }
 
         if (HasFaults)

@@ -8,7 +8,6 @@ namespace ActorLab.Console;
 /// Checks raw arguments against a command's definition and gives them their types. This runs on the host, before the
 /// handler: a client is never trusted to have checked anything.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ArgumentBinder
 {
     /// <param name="palette">The name of the command's palette, for sentences.</param>

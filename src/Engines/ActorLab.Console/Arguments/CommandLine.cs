@@ -7,7 +7,6 @@ namespace ActorLab.Console;
 /// The grammar of a command line, the same for the shell, the prompt and scripts. System.CommandLine would give a misspelt
 /// switch to the next positional argument; here it is an error that names the nearest one.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class CommandLine
 {
     /// <summary>Most characters of one line: a value of 1 MiB, and what stands around it.</summary>

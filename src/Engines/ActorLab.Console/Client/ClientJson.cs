@@ -5,10 +5,9 @@ using System.Text.Json;
 namespace ActorLab.Console;
 
 /// <summary>
-/// What a client sends and fetches, without the serializer: preparing it for these types takes longer than most commands do.
-/// Unknown fields are ignored.
+/// What a client sends and fetches, without the serializer. <c>pbm</c> starts anew for each command, and even a generated serializer
+/// would add a quarter to its processor time. Unknown fields are ignored.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClientJson
 {
     public static ReadOnlyMemory<byte> Write(Call call)

@@ -6,8 +6,9 @@ using System.Text;
 namespace ActorLab.Console;
 
 /// <summary>
-/// As much of HTTP/1.1 as a lab's console speaks, on one socket. <c>HttpClient</c> takes longer to prepare than everything else that
-/// <c>pbm</c> does for a command. There is no proxy here that could see the token, and no redirect that could lead it elsewhere.
+/// As much of HTTP/1.1 as a lab's console speaks, on one socket. <c>pbm</c> starts anew for each command, and preparing
+/// <c>HttpClient</c> would add a third to its processor time.
+/// There is no proxy here that could see the token, and no redirect that could lead it elsewhere.
 /// </summary>
 /// <remarks>A broken connection is an <see cref="IOException"/>, an answer that is no HTTP a <see cref="FormatException"/>.</remarks>
 internal sealed class ConsoleConnection(Socket socket) : IDisposable

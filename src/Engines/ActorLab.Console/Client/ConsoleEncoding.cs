@@ -3,7 +3,7 @@ using System.Text;
 namespace ActorLab.Console;
 
 /// <summary>Windows writes in a code page that has neither the lines of tables nor most of what users store.</summary>
-internal static class ConsoleEncoding
+public static class ConsoleEncoding
 {
     /// <summary>Call it before anything is written. The shell gets its own code page back when this process ends.</summary>
     public static void UseUtf8()

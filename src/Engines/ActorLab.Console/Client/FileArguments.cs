@@ -3,7 +3,6 @@ using ActorLab.Core;
 namespace ActorLab.Console;
 
 /// <summary>Puts the contents of files in the place of their names, before a call is sent.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class FileArguments
 {
     /// <exception cref="BadInput">A file cannot be read, is too large, or is no text.</exception>

@@ -5,7 +5,7 @@ namespace ActorLab.Console;
 /// <summary>The lab that runs in a data folder, as far as a console must know it.</summary>
 /// <param name="Address">Its console.</param>
 /// <param name="TokenFile">Its token.</param>
-internal sealed record FolderLab(PbmAddress Address, string TokenFile)
+public sealed record FolderLab(PbmAddress Address, string TokenFile)
 {
     public const string DefaultFolder = ".lab", RunFile = "lab.json", LockFile = "lab.lock";
 

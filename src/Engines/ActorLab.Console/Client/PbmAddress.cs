@@ -6,7 +6,6 @@ namespace ActorLab.Console;
 /// <summary>Where a lab's console listens.</summary>
 /// <param name="Host">A name or an address; an IPv6 address stands in brackets.</param>
 /// <param name="Port">1 to 65535.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PbmAddress(string Host, int Port)
 {
     public const int DefaultPort = 9110;

@@ -10,10 +10,9 @@ namespace ActorLab.Console;
 /// <param name="address">Where the lab's console listens.</param>
 /// <param name="readToken">Gives the token; asked at most once a second, so that a prompt outlives a restart of its lab.</param>
 /// <remarks>
-/// Preparing <c>HttpClient</c> takes longer than a whole command, so this speaks HTTP on a plain socket, and must not use ASP.NET Core.
+/// Preparing <c>HttpClient</c> would slow every command, so this speaks HTTP on a plain socket, and must not use ASP.NET Core.
 /// Native AOT would be faster, but needs a C toolchain and a package for each platform.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PbmClient(PbmAddress address, Func<string> readToken) : IDisposable
 {
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(15);

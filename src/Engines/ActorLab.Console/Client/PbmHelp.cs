@@ -3,7 +3,6 @@ using ActorLab.Core;
 namespace ActorLab.Console;
 
 /// <summary>Help as output events, from the definitions that the lab serves.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PbmHelp
 {
     internal const string All = "all";
@@ -32,9 +31,9 @@ public static class PbmHelp
         [
             .. palettes.Palettes.Select(p => new[]
             {
-                Cell.Strong(p.Name),
+                Cell.Strong(NameOf(p)),
                 string.Join(", ", p.Commands.Select(c => c.Name)),
-                p.Aliases is [var alias, ..] ? $"{p.Description} Also called {alias}." : p.Description,
+                p.Aliases is [var alias, ..] && alias != NameOf(p) ? $"{p.Description} Also called {alias}." : p.Description,
             }),
         ]);
         yield return Line("help <palette> lists its commands; <palette> <command> --help explains one.");
@@ -42,7 +41,7 @@ public static class PbmHelp
 
     /// <summary>Help on a palette or one of its commands; without words, on all palettes.</summary>
     /// <exception cref="BadInput">There is no such palette or command.</exception>
-    internal static IEnumerable<Output> On(List<string> words, PaletteSet palettes)
+    public static IEnumerable<Output> On(List<string> words, PaletteSet palettes)
     {
         if (words is [] || (words is [All] && palettes.Palettes.All(known => known.Name != All)))
         {
@@ -62,14 +61,14 @@ public static class PbmHelp
     internal static IEnumerable<Output> InShort(PaletteSet palettes, IReadOnlyList<string> inUse)
     {
         var shown = inUse.SelectMany(name => palettes.Palettes.Where(palette => palette.Name == name)).ToList();
-        var column = shown.Select(palette => palette.Name.Length).DefaultIfEmpty().Max() + 2;
+        var column = shown.Select(palette => NameOf(palette).Length).DefaultIfEmpty().Max() + 2;
         foreach (var palette in shown)
         {
-            var alias = palette.Aliases is [var first, ..] ? $" (this is {first})" : "";
+            var alias = palette.Aliases is [var first, ..] && first != NameOf(palette) ? $" (this is {first})" : "";
             var commands = WordWrap.Lines([string.Join(' ', palette.Commands.Select(command => command.Name)), Cell.Dim(alias)], 80 - column);
             foreach (var (i, line) in commands.Index())
             {
-                yield return Line([Cell.Strong((i == 0 ? palette.Name : "").PadRight(column)), .. line]);
+                yield return Line([Cell.Strong((i == 0 ? NameOf(palette) : "").PadRight(column)), .. line]);
             }
         }
 
@@ -83,18 +82,19 @@ public static class PbmHelp
     /// <summary>The commands of one palette.</summary>
     public static IEnumerable<Output> Of(Palette palette)
     {
-        yield return Line(Cell.Strong(palette.Name), ": ", palette.Description);
+        yield return Line(Cell.Strong(NameOf(palette)), ": ", palette.Description);
         yield return new Output.Table(["command", "what it does", "example"],
         [
-            .. palette.Commands.Select(c => new[] { Cell.Strong(c.Name), c.Description, Cell.Dim(c.Example) }),
+            .. palette.Commands.Select(c =>
+                new[] { Cell.Strong(c.Name), c.Description, Cell.Dim(FullNames.Of(c.Example, palette.Aliases)) }),
         ]);
     }
 
     /// <summary>Usage, parameters and an example of one command.</summary>
     public static IEnumerable<Output> Of(Palette palette, Command command)
     {
-        yield return Line(Cell.Strong($"{palette.Name} {command.Name}"), ": ", command.Description);
-        yield return Line("usage: ", string.Join(" ", command.Parameters.Select(UsageOf).Prepend($"{palette.Name} {command.Name}")));
+        yield return Line(Cell.Strong($"{NameOf(palette)} {command.Name}"), ": ", command.Description);
+        yield return Line("usage: ", string.Join(" ", command.Parameters.Select(UsageOf).Prepend($"{NameOf(palette)} {command.Name}")));
         if (command.Parameters.Count > 0)
         {
             yield return new Output.Table(["argument", "what it is", "takes", "default"],
@@ -107,9 +107,11 @@ public static class PbmHelp
         }
         if (command.Example.Length > 0)
         {
-            yield return Line("example: ", Cell.Good(command.Example));
+            yield return Line("example: ", Cell.Good(FullNames.Of(command.Example, palette.Aliases)));
         }
     }
+
+    private static string NameOf(Palette palette) => FullNames.Of(palette.Name, palette.Aliases);
 
     private static string UsageOf(Parameter parameter)
     {

@@ -3,7 +3,6 @@ using ActorLab.Core;
 namespace ActorLab.Console;
 
 /// <summary>What the command line of <c>pbm</c> says before its palette and command are looked at.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PbmOptions
 {
     public PbmAddress Address { get; init; } = PbmAddress.Default;
@@ -28,7 +27,7 @@ public sealed record PbmOptions
     internal string? OwnTokenFile { get; init; }
 
     /// <summary>Turns what is typed at the prompt, even an empty line, into the command that it is short for.</summary>
-    internal Func<string, string>? Expand { get; init; }
+    public Func<string, string>? Expand { get; init; }
 
     /// <summary>Takes over the remaining output of a command that waits for another one; null where the command has to be awaited.</summary>
     internal Action<IReadOnlyList<string>, IAsyncEnumerator<Output>>? FinishLater { get; init; }

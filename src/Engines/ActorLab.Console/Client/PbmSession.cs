@@ -6,7 +6,6 @@ namespace ActorLab.Console;
 /// <summary>
 /// Runs command lines against one lab and shows their output: what the shell, the prompt and scripts share.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PbmSession(PbmClient client, PbmIo io)
 {
     /// <summary>A lab with other palettes cannot come up on the port of the last one within this time.</summary>

@@ -5,7 +5,6 @@ namespace ActorLab.Console;
 /// is a mistake of the handler and throws <see cref="InvalidOperationException"/>; so does asking for the value of an
 /// optional one that was not given: ask <see cref="Has"/> first, or use the <c>OrNull</c> forms.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Arguments(IReadOnlyDictionary<string, object> values)
 {
     /// <summary>Whether a value was given or defaulted.</summary>

@@ -7,7 +7,6 @@ namespace ActorLab.Console;
 /// <summary>
 /// What a handler sees: its arguments, and where it writes. Output leaves while the handler still works.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CommandContext(
     Arguments arguments,
     Action<Output> write,
@@ -15,7 +14,7 @@ public sealed class CommandContext(
     : OutputWriter(write)
 {
     /// <summary>A command that judges calls it with the word for <see cref="Output.Exit.Verdict"/>.</summary>
-    internal Action<string> Conclude { get; init; } = _ => { };
+    public Action<string> Conclude { get; init; } = _ => { };
 
     public bool Has(string name) => arguments.Has(name);
 
@@ -48,9 +47,9 @@ public sealed class CommandContext(
     public IReadOnlyList<string> Nodes(string name) => arguments.Get<List<string>>(name);
 
     /// <summary>The same arguments, with output that goes elsewhere.</summary>
-    internal CommandContext WritingTo(Action<Output> other) => new(arguments, other);
+    public CommandContext WritingTo(Action<Output> other) => new(arguments, other);
 
-    internal void Repeat(Output output) => Write(output);
+    public void Repeat(Output output) => Write(output);
 
     /// <summary>What is being done now; a terminal shows only the last one, and only until something else comes.</summary>
     public void Progress(string text) => Write(new Output.Progress(text));

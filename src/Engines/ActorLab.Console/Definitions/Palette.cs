@@ -6,7 +6,6 @@ namespace ActorLab.Console;
 /// <param name="Name">What a user types first: lower-case letters, digits and hyphens.</param>
 /// <param name="Description">One sentence for <c>help</c>.</param>
 /// <param name="Commands">The commands, in the order in which <c>help</c> lists them.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Palette(string Name, string Description, IReadOnlyList<Command> Commands)
 {
     /// <summary>Other names that a user may type for it.</summary>
@@ -20,13 +19,11 @@ public sealed record Palette(string Name, string Description, IReadOnlyList<Comm
 /// </summary>
 /// <param name="context">The arguments, already checked against the definition, and the output.</param>
 /// <param name="stopped">Cancelled when the user stops the command, goes away, or the time limit passed.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public delegate Task CommandHandler(CommandContext context, CancellationToken stopped);
 
 /// <summary>One command of a palette: what it takes, an example, and who does the work.</summary>
 /// <param name="Name">What a user types after the palette: lower-case letters, digits and hyphens.</param>
 /// <param name="Description">One sentence for <c>help</c>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Command(string Name, string Description)
 {
     /// <summary>Positional parameters are filled in this order; switches may stand anywhere.</summary>
@@ -57,13 +54,14 @@ public sealed record Command(string Name, string Description)
     public CommandHandler? Handler { get; init; }
 
     /// <summary>Whether it changes nothing, so that a run in the browser answers it without making it a step.</summary>
-    internal bool OnlyReads { get; init; }
+    [JsonIgnore]
+    public bool OnlyReads { get; init; }
 
     /// <summary>The same, with a handler that waits for nothing.</summary>
-    internal Command Doing(Action<CommandContext> work) => this with { Handler = AtOnce(work) };
+    public Command Doing(Action<CommandContext> work) => this with { Handler = AtOnce(work) };
 
     /// <summary>A handler that waits for nothing.</summary>
-    internal static CommandHandler AtOnce(Action<CommandContext> work) => (c, _) =>
+    public static CommandHandler AtOnce(Action<CommandContext> work) => (c, _) =>
     {
         work(c);
         return Task.CompletedTask;
@@ -72,20 +70,17 @@ public sealed record Command(string Name, string Description)
 
 /// <summary>The command was understood and could not be done: exit code 1.</summary>
 /// <param name="sentence">What went wrong, with which value, and what to do about it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CommandFailed(string sentence) : Exception(sentence);
 
 /// <summary>The command was not understood, or its arguments make no sense: exit code 2.</summary>
 /// <param name="sentence">What was wrong, which value, and what would be right.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class BadInput(string sentence) : Exception(sentence);
 
 /// <summary>What a command, and the program that ran it, answers to the shell.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ExitCode
 {
     public const int Success = 0;
     public const int Failed = 1;
     public const int BadInput = 2;
-    internal const int Undecided = 3;
+    public const int Undecided = 3;
 }

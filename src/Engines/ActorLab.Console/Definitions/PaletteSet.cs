@@ -4,7 +4,6 @@ namespace ActorLab.Console;
 /// The palettes of one lab. Host and client look commands up through it, so both answer an unknown name with the same
 /// sentence.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PaletteSet
 {
     /// <summary>Switches of <c>pbm</c> itself, which no command may take for its own.</summary>
@@ -12,7 +11,7 @@ public sealed class PaletteSet
         ["json", "help", "token-file", "allow-remote", "keep-going"];
 
     /// <summary>What the prompt itself understands: no palette may have such a name.</summary>
-    internal static IReadOnlyList<string> PromptWords { get; } = ["help", "exit", "quit", "clear"];
+    public static IReadOnlyList<string> PromptWords { get; } = ["help", "exit", "quit", "clear"];
 
     /// <summary>Commands of the program <c>lab</c> that users also try here.</summary>
     private static readonly string[] LabWords = ["up", "down", "check", "simulate", "replay", "judge", "mutants", "diagram", "bench", "experiment", "learn"];
@@ -57,7 +56,7 @@ public sealed class PaletteSet
             : Suggest.Unknown(what, command, names));
     }
 
-    internal static bool IsName(string name) => name is [>= 'a' and <= 'z', ..] and { Length: <= 40 }
+    public static bool IsName(string name) => name is [>= 'a' and <= 'z', ..] and { Length: <= 40 }
         && name.All(letter => letter is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-');
 
     /// <summary>A sentence if a word is the command of some palettes; otherwise null.</summary>

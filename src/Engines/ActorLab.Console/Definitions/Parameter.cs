@@ -3,7 +3,6 @@ using System.Text.Json.Serialization;
 namespace ActorLab.Console;
 
 /// <summary>What a parameter's text must look like.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ParameterKind
 {
     /// <summary>Any text of at most <see cref="Parameter.MaxBytes"/> bytes of UTF-8.</summary>
@@ -42,7 +41,6 @@ public enum ParameterKind
 /// The factories make mandatory positional parameters; <see cref="AsSwitch"/>, <see cref="Optional"/> and the
 /// <c>Or</c> methods change that.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Parameter(string Name, string Description, ParameterKind Kind)
 {
     /// <summary>May be given by its place; otherwise only as <c>--name</c>.</summary>
@@ -125,7 +123,7 @@ public sealed record Parameter(string Name, string Description, ParameterKind Ki
     public Parameter OrEmpty() => this with { MayBeEmpty = true };
 
     /// <summary>Can also be given as a hyphen and this letter, which is how users of Petabridge.Cmd type it.</summary>
-    internal Parameter Short(char letter) => this with { ShortSwitch = $"-{letter}" };
+    public Parameter Short(char letter) => this with { ShortSwitch = $"-{letter}" };
 
     /// <summary>How help and errors write it: <c>--name</c> for a switch, <c>name</c> for the rest.</summary>
     [JsonIgnore]

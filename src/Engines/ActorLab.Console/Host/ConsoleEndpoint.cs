@@ -11,15 +11,12 @@ using Microsoft.Extensions.Hosting;
 namespace ActorLab.Console;
 
 /// <summary>What a client needs to know before it can parse a line: served by <c>GET /pbm/definitions</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Definitions(IReadOnlyList<Palette> Palettes);
 
 /// <summary>What tab completion offers: served by <c>GET /pbm/completions?kind=node</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Completions(IReadOnlyList<string> Values);
 
 /// <summary>The console over HTTP. Put <see cref="LabSecurity.UseLabSecurity"/> before it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ConsoleEndpoint
 {
     /// <summary>Commands that may run at one time.</summary>

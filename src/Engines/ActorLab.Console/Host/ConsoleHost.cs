@@ -9,7 +9,6 @@ namespace ActorLab.Console;
 /// <param name="palettes">What this host can do.</param>
 /// <param name="nodes">The names of the lab's nodes now, for checks and completion; null where any name goes.</param>
 /// <param name="failed">Told of an exception that no handler should have thrown, for the host's log.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ConsoleHost(
     PaletteSet palettes,
     Func<IReadOnlyList<string>>? nodes = null,
@@ -34,10 +33,10 @@ public sealed class ConsoleHost(
     public IReadOnlyList<string> Nodes => nodes?.Invoke() ?? [];
 
     /// <summary>The palettes that are of use now, most important first; null for all.</summary>
-    internal Func<IEnumerable<string>>? InUse { get; init; }
+    public Func<IEnumerable<string>>? InUse { get; init; }
 
     /// <summary>Asked before each command; may return a listener, which gets each of its events before the client does.</summary>
-    internal Func<Call, Action<Output>?>? Overhear { get; init; }
+    public Func<Call, Action<Output>?>? Overhear { get; init; }
 
     /// <summary>
     /// Runs one command, and gives each event to <paramref name="send"/> in order; the last one is always

@@ -13,7 +13,6 @@ namespace ActorLab.Console;
 /// through a name that it makes point there), and so can any user of the machine: hence the Host, Origin and token checks.
 /// Refusals are <c>{"error": "sentence"}</c>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LabSecurity
 {
     /// <summary>

@@ -7,7 +7,6 @@ namespace ActorLab.Console;
 /// The secret that opens a lab's control ports. A web page can reach loopback, another user of the machine can too; only
 /// who can read this user's files can read the token.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LabToken
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;

@@ -7,7 +7,6 @@ namespace ActorLab.Console;
 /// Who may use the live page. A link carries a code that works once; the tab exchanges it for a session token and sends that
 /// as a header. A cookie would not do: browsers send the cookies of 127.0.0.1 to every port there.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PageAccess(TimeProvider time)
 {
     /// <summary>The page's files and the exchange of codes, which need no token.</summary>
@@ -28,7 +27,7 @@ public sealed class PageAccess(TimeProvider time)
     private readonly List<Secret> _watchers = [];
 
     /// <summary>A code that any number of tabs may use, to watch only. It is their token too.</summary>
-    internal string NewWatchCode()
+    public string NewWatchCode()
     {
         lock (_lock)
         {
@@ -36,7 +35,7 @@ public sealed class PageAccess(TimeProvider time)
         }
     }
 
-    internal bool OnlyWatches(string token)
+    public bool OnlyWatches(string token)
     {
         lock (_lock)
         {

@@ -1,7 +1,6 @@
 namespace ActorLab.Console;
 
 /// <summary>Files that hold a secret.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PrivateFile
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;

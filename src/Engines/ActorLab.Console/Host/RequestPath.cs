@@ -7,7 +7,6 @@ namespace ActorLab.Console;
 /// The path of a request as it was sent. What the server makes of it, without <c>.</c> and <c>..</c> and decoded but for <c>%2F</c>, can be
 /// the same for two keys.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class RequestPath
 {
     /// <summary>Its parts, percent-encoded. The first is empty, for a path begins with a slash.</summary>

@@ -4,7 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Console;
 
 /// <summary>Turns an exception that no command expects into one sentence, and keeps its stack trace in a file.</summary>
-internal static class UnexpectedError
+public static class UnexpectedError
 {
     private const int MaxMessage = 200;
     private const int BrokenPipe = 32, WindowsBrokenPipe = unchecked((int)0x8007006D), WindowsPipeClosing = unchecked((int)0x800700E8);

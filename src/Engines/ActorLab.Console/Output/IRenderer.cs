@@ -3,14 +3,12 @@ using ActorLab.Core;
 namespace ActorLab.Console;
 
 /// <summary>Shows the events of a command's output to a person or a program.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IRenderer
 {
     void Show(Output output);
 }
 
 /// <summary>Picks a renderer for where the output goes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Renderers
 {
     /// <param name="io">The streams, and whether they end in a terminal.</param>

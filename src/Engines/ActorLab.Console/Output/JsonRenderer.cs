@@ -7,7 +7,6 @@ namespace ActorLab.Console;
 /// One JSON object a line, for programs: the wire form, but each row of a table is an object named by its columns, and
 /// numbers are numbers. The last line is <c>{"exit": code}</c>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class JsonRenderer(TextWriter writer) : IRenderer
 {
     public void Show(Output output)

@@ -1,10 +1,10 @@
 using System.Text;
+using ActorLab.Core;
 using Microsoft.Win32.SafeHandles;
 
 namespace ActorLab.Console;
 
 /// <summary>The world around <c>pbm</c>: its streams, whether a person sits at them, and its environment.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PbmIo(TextReader In, TextWriter Out, TextWriter Error)
 {
     public bool InIsTerminal { get; init; }
@@ -22,8 +22,8 @@ public sealed record PbmIo(TextReader In, TextWriter Out, TextWriter Error)
         Environment = System.Environment.GetEnvironmentVariable,
     };
 
-    /// <summary>The text of a file or a pipe, however it was saved; reading fails with a <see cref="FormatException"/> where it is none.</summary>
-    public static TextReader TextOf(Stream bytes) => new StreamReader(new Utf8Stream(bytes) { MostBytesOfLine = 4L * CommandLine.MaxLength });
+    /// <summary>The text of a file or a pipe. Reading throws a <see cref="FormatException"/> where it is not text.</summary>
+    public static TextReader TextOf(Stream bytes) => new StrictTextReader(bytes) { MaxLineLength = 4L * CommandLine.MaxLength };
 
     private static TextReader OpenIn() => System.Console.IsInputRedirected ? TextOf(System.Console.OpenStandardInput()) : System.Console.In;
 

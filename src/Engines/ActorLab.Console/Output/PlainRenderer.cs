@@ -7,7 +7,6 @@ namespace ActorLab.Console;
 /// Aligned text without colours, frames or control characters, for pipes and files. Progress and errors go to the error
 /// stream, so that the rest can be read by a program. An empty cell is a hyphen, so that columns can be counted.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PlainRenderer(TextWriter writer, TextWriter errors) : IRenderer
 {
     private const string Gap = "  ";

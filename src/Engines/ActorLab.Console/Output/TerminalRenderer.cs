@@ -9,7 +9,6 @@ namespace ActorLab.Console;
 /// Colours and framed tables for people. Sentences are broken between words. Commands and values are left to the terminal to wrap, so
 /// that a copy of them has no line breaks.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TerminalRenderer : IRenderer
 {
     private readonly IAnsiConsole _console;

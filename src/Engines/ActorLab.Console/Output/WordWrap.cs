@@ -4,7 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Console;
 
 /// <summary>Breaks sentences between words. A word that is wider than the terminal, such as a path, stays whole.</summary>
-internal static partial class WordWrap
+public static partial class WordWrap
 {
     /// <summary>
     /// Whether a line may be broken. People copy commands and stored values, so those stay whole: a command ends its line without a full

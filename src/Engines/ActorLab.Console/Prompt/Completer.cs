@@ -3,11 +3,9 @@ namespace ActorLab.Console;
 /// <summary>What can stand where the cursor is.</summary>
 /// <param name="Start">Where the word begins that a candidate replaces, up to the cursor.</param>
 /// <param name="Candidates">Whole words, ordered; each ends with a blank where the next word can begin.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Completion(int Start, IReadOnlyList<string> Candidates);
 
 /// <summary>Completes a line from the definitions: palettes, commands, switches, choices and nodes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Completer
 {
     /// <param name="line">The line up to the cursor.</param>

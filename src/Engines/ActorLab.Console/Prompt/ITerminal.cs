@@ -1,7 +1,6 @@
 namespace ActorLab.Console;
 
 /// <summary>What the line editor needs of a terminal.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public interface ITerminal
 {
     /// <summary>Columns, at least 20.</summary>
@@ -15,7 +14,6 @@ public interface ITerminal
 }
 
 /// <summary>This process's terminal, in which Ctrl-C is a key while this object lives.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ProcessTerminal : ITerminal, IDisposable
 {
     private readonly bool _controlCWasInput = System.Console.TreatControlCAsInput;

@@ -3,7 +3,6 @@ using System.Globalization;
 namespace ActorLab.Console;
 
 /// <summary>A line under edit and its cursor, which moves by what a reader sees as one character.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LineBuffer
 {
     public string Text { get; private set; } = "";

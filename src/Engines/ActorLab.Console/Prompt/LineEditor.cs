@@ -5,7 +5,6 @@ using Spectre.Console.Rendering;
 namespace ActorLab.Console;
 
 /// <summary>How reading a line ended.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum LineEnd
 {
     Entered,
@@ -25,7 +24,6 @@ public enum LineEnd
 /// <param name="terminal">Keys and screen.</param>
 /// <param name="history">What up and down walk through.</param>
 /// <param name="complete">What can stand at the end of the given text.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LineEditor(ITerminal terminal, PromptHistory history, Func<string, Task<Completion>> complete)
 {
     private const int MaxTypedAhead = 4096;

@@ -1,7 +1,6 @@
 namespace ActorLab.Console;
 
 /// <summary>The interactive prompt, in <c>pbm</c> and in <c>lab up</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PbmPrompt(PbmSession session, PbmOptions options, ITerminal terminal, PromptHistory history)
 {
     private static readonly TimeSpan CompletionLimit = TimeSpan.FromSeconds(1);

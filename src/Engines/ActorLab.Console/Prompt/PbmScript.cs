@@ -5,7 +5,6 @@ namespace ActorLab.Console;
 /// <summary>
 /// Commands from a file or a pipe, one a line; blank lines and lines that begin with <c>#</c> are skipped.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PbmScript
 {
     /// <summary>

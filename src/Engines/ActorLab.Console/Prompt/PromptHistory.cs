@@ -4,7 +4,6 @@ namespace ActorLab.Console;
 /// The lines typed at the prompt, oldest first, kept in a file that only this user can read. A history that cannot be read
 /// or written is no reason to refuse a prompt: then it lasts as long as the process.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PromptHistory
 {
     /// <summary>Lines kept; the oldest go first.</summary>

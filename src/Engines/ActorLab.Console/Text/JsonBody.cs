@@ -3,7 +3,6 @@ using System.Net.Http.Headers;
 namespace ActorLab.Console;
 
 /// <summary>Request bodies of known length, which leave in one packet with their headers. <c>JsonContent</c> is sent in chunks.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class JsonBody
 {
     public static HttpContent Of(ReadOnlyMemory<byte> utf8) =>

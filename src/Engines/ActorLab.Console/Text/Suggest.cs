@@ -3,7 +3,6 @@ using ActorLab.Core;
 namespace ActorLab.Console;
 
 /// <summary>"Did you mean": a known name that means the same, or else the nearest by edit distance.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Suggest
 {
     /// <summary>What other tools call the same thing. Spelling alone would answer "set" with "get".</summary>

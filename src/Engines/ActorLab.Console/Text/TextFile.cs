@@ -1,7 +1,8 @@
+using ActorLab.Core;
+
 namespace ActorLab.Console;
 
-/// <summary>Small files of text, however they were saved: see <see cref="Utf8Stream"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
+/// <summary>Small files of text, read by the rule of <see cref="StrictTextReader"/>.</summary>
 public static class TextFile
 {
     /// <summary>The whole text of a file, a device or a pipe.</summary>
@@ -12,7 +13,7 @@ public static class TextFile
     /// <exception cref="UnauthorizedAccessException">It may not be read, or is a folder.</exception>
     public static string Read(string path, long mostBytes)
     {
-        using var reader = new StreamReader(new Utf8Stream(File.OpenRead(path), mostBytes));
+        using var reader = new StrictTextReader(File.OpenRead(path), mostBytes);
         return reader.ReadToEnd();
     }
 }

@@ -4,5 +4,4 @@ namespace ActorLab.Console;
 /// <param name="Palette">The palette's name.</param>
 /// <param name="Command">The command's name.</param>
 /// <param name="Arguments">Values as typed, by parameter name.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Call(string Palette, string Command, IReadOnlyDictionary<string, IReadOnlyList<string>> Arguments);

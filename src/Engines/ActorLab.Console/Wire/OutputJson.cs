@@ -7,7 +7,6 @@ using ActorLab.Core;
 namespace ActorLab.Console;
 
 /// <summary>The wire form of output events: one JSON object each, named after what it holds.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class OutputJson
 {
     /// <summary>Most bytes of one event: a value of 1 MiB in which JSON escapes every byte, with room around it.</summary>

@@ -5,7 +5,6 @@ namespace ActorLab.Core;
 /// for states that hold long sequences. These grow at their end from turn to turn, and the bytes of what stayed are known. Not for
 /// several threads at once.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CanonicalMemory
 {
     /// <summary>Of shorter sequences nothing is remembered.</summary>

@@ -31,9 +31,6 @@ public sealed partial class Client<TCommand, TReply, TMessage>(
         ClientState<TCommand> state, Address sender, TMessage message, Turn<TMessage> turn) =>
         protocol.Understand(message) switch
         {
-#pragma warning disable CS0618 // protocols that word it themselves go on working
-            ClientInput<TCommand, TReply>.Invoke invoke when sender == Address.Outside => ServeWorded(state, invoke, turn),
-#pragma warning restore CS0618
             ClientInput<TCommand, TReply>.Replied replied when replied.Session == state.Session =>
                 Complete(state, Access.Write, replied.Number, Outcome.Ok, replied.Reply, "", turn),
             ClientInput<TCommand, TReply>.ReadReplied replied =>
@@ -77,15 +74,6 @@ public sealed partial class Client<TCommand, TReply, TMessage>(
             ? SendWrite(state with { OpenBytes = bytes, Ticking = true, NextWrite = state.NextWrite + 1 }, state.NextWrite, operation, turn)
             : SendRead(state with { OpenBytes = bytes, Ticking = true, NextRead = state.NextRead + 1 }, state.NextRead, operation, turn);
     }
-
-#pragma warning disable CS0618
-    private ClientState<TCommand> ServeWorded(
-        ClientState<TCommand> state, ClientInput<TCommand, TReply>.Invoke invoke, Turn<TMessage> turn)
-    {
-        turn.Take(invoke.Operation, invoke.Command);
-        return Serve(state, new Invoke(invoke.Operation, invoke.Command, invoke.Limit), invoke.Command, turn);
-    }
-#pragma warning restore CS0618
 
     /// <summary>
     /// Each start numbers its reads in a range of its own: reads have no session, and an answer to an earlier start that

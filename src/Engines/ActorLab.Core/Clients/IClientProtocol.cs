@@ -50,13 +50,6 @@ public abstract record ClientInput<TCommand, TReply>
     {
     }
 
-    /// <summary>From its user: run a command.</summary>
-    /// <param name="Operation">The user's number for it; unique for as long as the client runs.</param>
-    /// <param name="Command">What to run.</param>
-    /// <param name="Limit">How long the user waits; the client completes the operation within.</param>
-    [Obsolete("Operations of users come as ActorLab.Core.Invoke, which needs no words of a protocol.")]
-    public sealed record Invoke(long Operation, TCommand Command, TimeSpan Limit) : ClientInput<TCommand, TReply>;
-
     public sealed record SessionOpened(long Nonce, long Session) : ClientInput<TCommand, TReply>;
 
     public sealed record SessionExpired(long Session) : ClientInput<TCommand, TReply>;

@@ -17,7 +17,7 @@ public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IM
     private readonly int _start;
 
     /// <summary>Takes over the array: the caller may not change it later.</summary>
-    internal Seq(T[] items)
+    public Seq(T[] items)
         : this(items, 0, items.Length)
     {
     }
@@ -100,7 +100,7 @@ public readonly partial struct Seq<T> : IReadOnlyList<T>, IEquatable<Seq<T>>, IM
     /// <summary>
     /// Whether it is the other one with something behind it, and is known to be: two windows on one buffer. False says nothing.
     /// </summary>
-    internal bool Extends(Seq<T> other) =>
+    public bool Extends(Seq<T> other) =>
         other.IsEmpty || (other.Count <= Count && ReferenceEquals(_buffer, other._buffer) && _start == other._start);
 
     public bool Equals(Seq<T> other)

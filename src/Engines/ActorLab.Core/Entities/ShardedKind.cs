@@ -1,7 +1,6 @@
 namespace ActorLab.Core.Entities;
 
 /// <summary>A database that keeps the rules of <see cref="EntityJournal{TDisk}"/>. Each call is atomic, and durable when it returns.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IEntityStore
 {
     JournalRow<byte[]> Read(string key);

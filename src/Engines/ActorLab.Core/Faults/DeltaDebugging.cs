@@ -4,7 +4,7 @@ namespace ActorLab.Core;
 /// Shrinks a failing list by halves: ddmin on complements, from Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
 /// Input", 2002. It only says what to try next, so the caller may run the trials in any way, and stop at any time.
 /// </summary>
-internal static class DeltaDebugging
+public static class DeltaDebugging
 {
     /// <summary>Offers ever smaller parts for removal, the last part first, until no single item can go.</summary>
     /// <param name="remaining">Reads the items of the smallest failing list so far.</param>
@@ -38,7 +38,7 @@ internal static class DeltaDebugging
         items[(int)((long)items.Length * part / parts)..(int)((long)items.Length * (part + 1) / parts)];
 
     /// <summary>Parts to leave out, each in a trial of its own.</summary>
-    internal sealed class Attempt<T>(IReadOnlyList<T[]> parts)
+    public sealed class Attempt<T>(IReadOnlyList<T[]> parts)
     {
         public IReadOnlyList<T[]> Parts => parts;
 

@@ -200,32 +200,32 @@ public abstract partial record FaultAction
     /// <param name="Node">The node on that host.</param>
     /// <param name="IsOver">Whether it ends the resets. A <see cref="Restart"/> ends the other troubles.</param>
     [MemoryPackable]
-    internal sealed partial record HostFault(HostTrouble Trouble, NodeId Node, bool IsOver = false) : FaultAction, IOfNode;
+    public sealed partial record HostFault(HostTrouble Trouble, NodeId Node, bool IsOver = false) : FaultAction, IOfNode;
 
     /// <summary>Begins or ends a fault of the lab's own Redis.</summary>
     /// <param name="Trouble">What happens.</param>
     /// <param name="Delay">How late, for a slow one.</param>
     /// <param name="IsOver">Whether it ends the fault with the same trouble.</param>
     [MemoryPackable]
-    internal sealed partial record RedisFault(RedisTrouble Trouble, TimeSpan Delay = default, bool IsOver = false) : FaultAction;
+    public sealed partial record RedisFault(RedisTrouble Trouble, TimeSpan Delay = default, bool IsOver = false) : FaultAction;
 
     // Only commands ask for the following. No file holds them, so they have no tag above.
 
     /// <summary>Ends a node if it runs, and starts it.</summary>
-    internal sealed record Reboot(NodeId Node) : FaultAction, IOfNode;
+    public sealed record Reboot(NodeId Node) : FaultAction, IOfNode;
 
     /// <summary>Lets a node run for only a share of the time. A share of 1 records the end of that.</summary>
-    internal sealed record Starve(NodeId Node, double Share) : FaultAction, IOfNode;
+    public sealed record Starve(NodeId Node, double Share) : FaultAction, IOfNode;
 
     /// <summary>Takes back a <see cref="CrashAtWrite"/> that has not happened.</summary>
-    internal sealed record Disarm(NodeId Node) : FaultAction, IOfNode;
+    public sealed record Disarm(NodeId Node) : FaultAction, IOfNode;
 
     /// <summary>The action after which exactly these links are cut.</summary>
-    internal static FaultAction Cutting(Set<Link> links) => links.IsEmpty ? new Heal() : new Cut(links);
+    public static FaultAction Cutting(Set<Link> links) => links.IsEmpty ? new Heal() : new Cut(links);
 }
 
 /// <summary>A <see cref="FaultAction"/> that strikes one node.</summary>
-internal interface IOfNode
+public interface IOfNode
 {
     NodeId Node { get; }
 }

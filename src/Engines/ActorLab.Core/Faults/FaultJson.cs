@@ -8,7 +8,6 @@ namespace ActorLab.Core;
 /// How fault plans read as JSON: camel case, nodes by name, links as <c>n1>n2</c>, addresses as <c>n1/server</c>,
 /// durations as <c>hh:mm:ss.ffffff</c>, ranges in microseconds.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class FaultJson
 {
     /// <summary>The most faults of a plan's schedule.</summary>

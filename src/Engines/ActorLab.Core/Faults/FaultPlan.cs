@@ -41,7 +41,9 @@ public sealed partial record FaultPlan(long Version, Set<Link> Cuts)
     public Seq<ScriptedFault> Schedule { get; init; }
 
     /// <summary>Of an application: the <see cref="FaultAction.Journal"/> and <see cref="FaultAction.CrashAtWrite"/> in force.</summary>
-    internal Seq<FaultAction> OfJournals { get; init; }
+    [MemoryPackIgnore]
+    [System.Text.Json.Serialization.JsonIgnore]
+    public Seq<FaultAction> OfJournals { get; init; }
 
     /// <summary>The clocks of a running lab. Files set clocks in their schedule, with <see cref="FaultAction.Clock"/>.</summary>
     [JsonIgnore]

@@ -1,7 +1,7 @@
 namespace ActorLab.Core;
 
 /// <summary>What a <see cref="FaultAction.HostFault"/> does. No value is 0, so a plan must name one.</summary>
-internal enum HostTrouble
+public enum HostTrouble
 {
     /// <summary>Its connections to other hosts are reset at random, until the fault is over.</summary>
     Resets = 1,
@@ -14,7 +14,7 @@ internal enum HostTrouble
 }
 
 /// <summary>What a <see cref="FaultAction.RedisFault"/> does. No value is 0, so a plan must name one.</summary>
-internal enum RedisTrouble
+public enum RedisTrouble
 {
     /// <summary>Packets to it take longer.</summary>
     Slow = 1,

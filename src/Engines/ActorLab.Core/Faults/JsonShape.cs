@@ -6,7 +6,6 @@ using System.Text.Json.Serialization.Metadata;
 namespace ActorLab.Core;
 
 /// <summary>What keeps a text from being read as JSON of some type, in words for whoever wrote the text.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class JsonShape
 {
     private static readonly (string Type, string Word)[] Words =

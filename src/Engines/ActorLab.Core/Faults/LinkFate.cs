@@ -8,7 +8,6 @@ namespace ActorLab.Core;
 /// <param name="Delay">What it takes on top, in microseconds.</param>
 /// <param name="AgainDelay">The same of the second copy.</param>
 /// <param name="Overtakes">It does not keep the order of sending.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct LinkFate(
     string? LostTo, string? DamagedBy, ulong Damage, bool IsRepeated, long Delay, long AgainDelay, bool Overtakes);
 

@@ -6,11 +6,9 @@ namespace ActorLab.Core;
 /// <param name="Rule">Its id.</param>
 /// <param name="Seen">So many messages concerned it.</param>
 /// <param name="Hit">So many of them it struck.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct LinkCount(string Rule, long Seen, long Hit);
 
 /// <summary>Where the draws of a rule come from.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public interface ILinkDice
 {
     /// <summary>Whether the rule strikes the next message.</summary>
@@ -32,7 +30,6 @@ public interface ILinkDice
 /// for random faults of a simulation the host throws dice.
 /// Not safe for several threads.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LinkFates(NodeId from, NodeId to)
 {
     /// <summary>Further parts of a delay with a tail: the chance of the last one is one in a million.</summary>

@@ -59,7 +59,7 @@ public sealed record Vertex(string Id, Box Box)
     public (int Column, double Row)? Place { get; init; }
 
     /// <summary>The step that a click on it takes in the playground.</summary>
-    internal string? Move { get; init; }
+    public string? Move { get; init; }
 }
 
 /// <summary>An event or an interval in a timeline.</summary>

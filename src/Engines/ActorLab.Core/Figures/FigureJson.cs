@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Core.Figures;
 
 /// <summary>Figures as the pages read them, within limits that keep a frame small.</summary>
-internal static class FigureJson
+public static class FigureJson
 {
     public const int MaxFigures = 6;
 

@@ -53,13 +53,13 @@ public sealed record Illustration
     public Func<object, bool> IsTraitor { get; init; } = _ => false;
 
     /// <summary>A figure that throws says so in its own place.</summary>
-    internal static Seq<Figure> Safely(Func<IEnumerable<Figure>> draw) =>
+    public static Seq<Figure> Safely(Func<IEnumerable<Figure>> draw) =>
         Guarded(() => draw().Take(FigureJson.MaxFigures).ToSeq(), Failure);
 
-    internal JsonArray Draw(RunSoFar run) =>
+    public JsonArray Draw(RunSoFar run) =>
         Guarded(() => FigureJson.Of(Safely(() => Figures?.Invoke(run) ?? [])), error => FigureJson.Of(Failure(error)));
 
-    internal string? LabelOf(object message) =>
+    public string? LabelOf(object message) =>
         Guarded(() => Label(RunSoFar.Unwrapped(message)) is { } label ? SafeText.Shorten(label, 40) : null, _ => null);
 
     internal List<string> FactsOf(object state) => Guarded(
@@ -67,7 +67,7 @@ public sealed record Illustration
         error => [$"its Illustration threw {error.GetType().Name}"]);
 
     /// <summary>A reliable link's acknowledgements are plumbing in every scenario.</summary>
-    internal bool Hides(object message) =>
+    public bool Hides(object message) =>
         message is ICarrier { Carried: null } || Guarded(() => IsPlumbing(RunSoFar.Unwrapped(message)), _ => false);
 
     internal bool Betrays(object state) =>
@@ -76,7 +76,7 @@ public sealed record Illustration
     private static Seq<Figure> Failure(Exception error) =>
         [new Grid("No figure", $"The figure threw {error.GetType().Name}: {error.Message}", [])];
 
-    internal static T Guarded<T>(Func<T> usersCode, Func<Exception, T> otherwise)
+    public static T Guarded<T>(Func<T> usersCode, Func<Exception, T> otherwise)
     {
         try
         {

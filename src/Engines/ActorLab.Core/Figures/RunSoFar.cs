@@ -12,13 +12,13 @@ public sealed record PastMessage(Address From, Address To, object Message, bool 
 /// <summary>What a figure is drawn from: the roles' states and the last turns, without reliable links and traitors' masks.</summary>
 public sealed class RunSoFar
 {
-    internal const int MaxTurns = 500;
+    public const int MaxTurns = 500;
 
     private readonly List<(Address Address, object State)> _states;
     private readonly Set<NodeId> _down;
     private readonly Lazy<List<Happening>> _turns;
 
-    internal RunSoFar(IEnumerable<(Address Address, object State)> states, Set<NodeId> down, IEnumerable<Happening> turns)
+    public RunSoFar(IEnumerable<(Address Address, object State)> states, Set<NodeId> down, IEnumerable<Happening> turns)
     {
         _states = [.. states];
         _states.Sort((one, other) => one.Address.CompareTo(other.Address));
@@ -32,7 +32,7 @@ public sealed class RunSoFar
     /// <summary>What those turns sent. Equal messages on one link are taken to arrive in their order.</summary>
     public IReadOnlyList<PastMessage> Messages => field ??= FollowMessages();
 
-    internal Set<Link> Cuts { get; init; }
+    public Set<Link> Cuts { get; init; }
 
     /// <summary>What a turn read from its clock; null if it did not look.</summary>
     public static ClockInterval? ClockOf(Happening turn) => turn.ClockRead;

@@ -3,7 +3,7 @@ namespace ActorLab.Core.Figures;
 /// <summary>The last turns of a picture with their states, from which its figures and labels are made when it is drawn.</summary>
 /// <param name="illustration">The scenario's.</param>
 /// <param name="first">The roles' states before the first turn, if the picture does not begin with their boots.</param>
-internal sealed class TurnReel(Illustration illustration, Map<Address, object> first = default)
+public sealed class TurnReel(Illustration illustration, Map<Address, object> first = default)
 {
     private const int MaxTurns = 3_000;
 

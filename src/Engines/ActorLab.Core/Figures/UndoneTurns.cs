@@ -4,7 +4,7 @@ namespace ActorLab.Core.Figures;
 /// <param name="Role">Its address.</param>
 /// <param name="LastKept">The place in the trace of its last turn that counts.</param>
 /// <param name="Crash">The place of the crash.</param>
-internal sealed record UndoneTurns(Address Role, long LastKept, long Crash)
+public sealed record UndoneTurns(Address Role, long LastKept, long Crash)
 {
     public bool Include(Happening turn) => Include(turn.Where, turn.TraceIndex);
 

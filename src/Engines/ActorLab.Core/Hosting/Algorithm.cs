@@ -40,7 +40,7 @@ public sealed record Algorithm(string Name, string Summary)
     public Seq<Lesson> Lessons { get; init; }
 
     /// <summary>The forms of <see cref="OnCluster"/>, each with its <see cref="TestForm.Family"/>.</summary>
-    internal IEnumerable<ClusterForm> Forms => OnCluster.Select(form => form with
+    public IEnumerable<ClusterForm> Forms => OnCluster.Select(form => form with
     {
         Test = form.Test with { Family = form.Test.Family ?? Families.FirstOrDefault(one => one.Name == form.Name) ?? Families.FirstOrDefault() },
     });

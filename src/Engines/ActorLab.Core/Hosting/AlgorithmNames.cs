@@ -1,7 +1,6 @@
 namespace ActorLab.Core;
 
 /// <summary>Users call algorithms, scenarios and mutants by name, so that no two may have the same.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class AlgorithmNames
 {
     /// <param name="algorithms">All that there are.</param>

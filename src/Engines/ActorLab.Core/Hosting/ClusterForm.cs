@@ -42,7 +42,6 @@ public record ClusterForm(string Name, string Summary, Func<ScenarioRequest, Sce
     public bool IsSharded { get; init; }
 
     /// <summary>Builds the same roles without Akka.Cluster.Sharding, for a lesson's simulated nodes.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public Func<ScenarioRequest, Scenario>? BuildUnsharded { get; init; }
 
     /// <summary>The operations that users can request. Each becomes a command.</summary>

@@ -36,10 +36,10 @@ public sealed record TestForm
     public TimeSpan RecoversWithin { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>What the clients of a scenario ask for; null if nothing is declared.</summary>
-    internal ClientLoad? LoadOf(Scenario scenario) => (Load ?? Family?.Load)?.Invoke(scenario);
+    public ClientLoad? LoadOf(Scenario scenario) => (Load ?? Family?.Load)?.Invoke(scenario);
 
     /// <summary>A form may have further parameters than its family, or use a name in another sense: those are left out.</summary>
-    internal HistoryGuarantee? GuaranteeOf(IReadOnlyDictionary<string, int> parameters) => Family?.Guarantee?.Invoke(new ScenarioArguments(
+    public HistoryGuarantee? GuaranteeOf(IReadOnlyDictionary<string, int> parameters) => Family?.Guarantee?.Invoke(new ScenarioArguments(
         Family.Name,
         Family.Parameters,
         parameters.Where(pair => Family.Parameters.Any(known => known.Name == pair.Key && known.Least <= pair.Value && pair.Value <= known.Most))

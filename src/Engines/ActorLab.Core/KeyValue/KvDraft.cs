@@ -6,7 +6,7 @@ namespace ActorLab.Algorithms.KeyValue;
 /// Applies a series of commands with the same result as <see cref="KvStore.Instance"/>. It holds back the writes to the last few keys, so
 /// a key that is written many times changes the store's maps only once.
 /// </summary>
-internal ref struct KvDraft(KvState state)
+public ref struct KvDraft(KvState state)
 {
     private const int MaxKeys = 8;
 

@@ -11,9 +11,6 @@ public readonly partial record struct NodeId(string Name) : IComparable<NodeId>,
 
     public override string ToString() => Name ?? "";
 
-    /// <summary>The nodes <c>n1</c> to <c>n{count}</c>.</summary>
-    public static Set<NodeId> Range(int count) => Set.Of(Enumerable.Range(1, count).Select(i => new NodeId($"n{i}")));
-
     static void IMemoryPackFormatterRegister.RegisterFormatter() => MemoryPackFormatterProvider.Register(new MemoryPackableFormatter<NodeId>());
 
     static void IMemoryPackable<NodeId>.Serialize<TBufferWriter>(ref MemoryPackWriter<TBufferWriter> writer, scoped ref NodeId value)

@@ -13,7 +13,6 @@ public sealed class SharedTextAttribute : MemoryPackCustomFormatterAttribute<Sha
 }
 
 /// <summary>Written as any text. What is kept has an end: another text takes the place of an earlier one.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SharedTextFormatter : MemoryPackFormatter<string>
 {
     internal static readonly SharedTextFormatter Instance = new();

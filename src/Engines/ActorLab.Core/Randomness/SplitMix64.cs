@@ -6,7 +6,7 @@ namespace ActorLab.Core;
 /// A small generator for which similar seeds give unrelated numbers (Steele, Lea, Flood: Fast Splittable Pseudorandom Number Generators,
 /// 2014; constants as in Vigna's public-domain splitmix64.c). It is written out so that a seed means the same on every version of .NET.
 /// </summary>
-internal struct SplitMix64(ulong state)
+public struct SplitMix64(ulong state)
 {
     /// <summary>The amount by which each draw advances the state.</summary>
     public const ulong Increment = 0x9E3779B97F4A7C15;

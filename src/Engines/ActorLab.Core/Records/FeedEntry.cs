@@ -12,7 +12,6 @@ namespace ActorLab.Core;
 [MemoryPackUnion(1, typeof(Durable))]
 [MemoryPackUnion(2, typeof(Down))]
 [MemoryPackUnion(3, typeof(Gap))]
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract partial record FeedEntry
 {
     /// <summary>A turn ran.</summary>

@@ -38,19 +38,19 @@ public sealed record Picture
     public Seq<string> Remarks { get; init; }
 
     /// <summary>Whether it has only a few bursts of a long run. They are then drawn event by event, and none is dimmed.</summary>
-    internal bool IsExcerpt { get; init; }
+    public bool IsExcerpt { get; init; }
 
     /// <summary>The labels, traitors and lies of a picture that was read from a file.</summary>
-    internal PictureWords? SavedWords { get; init; }
+    public PictureWords? SavedWords { get; init; }
 
     /// <summary>Null where the states are not known.</summary>
-    internal Figures.TurnReel? Reel { get; init; }
+    public Figures.TurnReel? Reel { get; init; }
 
     /// <summary>Figures that the checker adds to the scenario's own, by the number of the step.</summary>
-    internal Func<long, Seq<Figures.Figure>>? FiguresOfStep { get; init; }
+    public Func<long, Seq<Figures.Figure>>? FiguresOfStep { get; init; }
 
     /// <summary>The violation in the algorithm's own terms; null if it has none.</summary>
-    internal string? Explanation { get; init; }
+    public string? Explanation { get; init; }
 
     /// <summary>The places that take part, sorted: the lanes of a picture.</summary>
     public Seq<Address> Lanes => Events
@@ -88,7 +88,7 @@ public sealed record PictureViolation(string Property, string Claim, string Reas
     public Seq<PictureFact> Facts { get; init; }
 
     /// <summary>What is special about its event, if that is not where the claim became false; otherwise null.</summary>
-    internal string? Mark { get; init; }
+    public string? Mark { get; init; }
 }
 
 /// <summary>One value that a claim spoke of.</summary>

@@ -1,7 +1,6 @@
 namespace ActorLab.Core;
 
 /// <summary>Collects the events of a picture, which it numbers.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PictureBuilder
 {
     private readonly List<PictureEvent> _events = [];

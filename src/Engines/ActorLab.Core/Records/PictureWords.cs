@@ -4,7 +4,7 @@ namespace ActorLab.Core;
 /// <param name="Labels">The algorithm's label for each text of a message.</param>
 /// <param name="Traitors">Their addresses.</param>
 /// <param name="Lies">The messages that are lies.</param>
-internal sealed record PictureWords(KeyValuePair<string, string>[] Labels, string[] Traitors, PictureWords.Lie[] Lies)
+public sealed record PictureWords(KeyValuePair<string, string>[] Labels, string[] Traitors, PictureWords.Lie[] Lies)
 {
     private const int MaxLabelledText = 4_000;
 
@@ -40,5 +40,5 @@ internal sealed record PictureWords(KeyValuePair<string, string>[] Labels, strin
             .All(text => text is not null);
 
     /// <summary>The turn at this event lied to this address.</summary>
-    internal sealed record Lie(int Event, string To);
+    public sealed record Lie(int Event, string To);
 }

@@ -7,5 +7,4 @@ namespace ActorLab.Core;
 /// <param name="Exit">The exit code of the command that found it.</param>
 /// <param name="Words">Lines of text: verdicts and counts.</param>
 /// <param name="Picture">Its events as the JSON lines that <c>lab diagram</c> reads, compressed with gzip.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RecordedStory(int Exit, IReadOnlyList<string> Words, byte[] Picture);

@@ -11,7 +11,6 @@ namespace ActorLab.Core;
 /// How a recording is written: a line of JSON for each <see cref="RecordedLine"/>, whose last field is a checksum of all
 /// bytes before it. A line without its end is the torn last one of a process that was killed: it counts as never written.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class RecordingFormat
 {
     public const int Version = 2;

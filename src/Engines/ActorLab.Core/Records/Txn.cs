@@ -47,7 +47,7 @@ public sealed partial record TxnStep(TxnStepKind Kind, string Key, string? Value
     public override string ToString() => ToString([]);
 
     /// <param name="cited">Positions in a long list that stay visible, with their neighbours. Without any, its end does.</param>
-    internal string ToString(Seq<int> cited) => Kind switch
+    public string ToString(Seq<int> cited) => Kind switch
     {
         TxnStepKind.Write => $"wrote {Short(Key)} = {Short(Value)}",
         TxnStepKind.Append => $"appended {Short(Value)} to {Short(Key)}",
@@ -55,7 +55,7 @@ public sealed partial record TxnStep(TxnStepKind Kind, string Key, string? Value
         _ => $"read {Short(Key)} = [{string.Join(' ', Abridge.Keeping(Elements.Count, Shown(cited), i => Short(Elements[i])))}]",
     };
 
-    internal static string Short(string? text) => Abridge.Middle(text ?? "nil", 40);
+    public static string Short(string? text) => Abridge.Middle(text ?? "nil", 40);
 
     private IEnumerable<int> Shown(Seq<int> cited) => cited.IsEmpty || Elements.Count <= MaxElementsShown
         ? Enumerable.Range(Elements.Count - MaxElementsShown, MaxElementsShown)

@@ -27,7 +27,7 @@ public abstract record Effect
     public sealed record Note(string Text) : Effect
     {
         /// <summary>Whether a traitor notes a lie or a silence.</summary>
-        internal bool IsOfBetrayal { get; init; }
+        public bool IsOfBetrayal { get; init; }
 
         /// <summary>The receiver of the lie; null if it notes none.</summary>
         internal Address? LiesTo { get; init; }

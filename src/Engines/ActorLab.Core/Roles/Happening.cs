@@ -15,10 +15,10 @@ public sealed record Happening(Address Where, Input Input, object? Before, objec
     public object? Received => (Input as Input.Deliver)?.Message;
 
     /// <summary>What the turn read from its clock, for figures. Observers get turns without it.</summary>
-    internal ClockInterval? ClockRead { get; init; }
+    public ClockInterval? ClockRead { get; init; }
 
     /// <summary>Its place in the trace of a simulation, also for figures only.</summary>
-    internal long TraceIndex { get; init; }
+    public long TraceIndex { get; init; }
 
     /// <summary>The last message of this type that the turn sent; null if it sent none.</summary>
     public T? Sent<T>()

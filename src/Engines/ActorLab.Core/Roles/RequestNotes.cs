@@ -1,7 +1,6 @@
 namespace ActorLab.Core;
 
 /// <summary>Notes that name a request, so that <c>log tail --request</c> and exported traces can follow it across nodes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class RequestNotes
 {
     public const int MaxIdLength = 64;

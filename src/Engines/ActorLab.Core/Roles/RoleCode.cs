@@ -6,7 +6,6 @@ namespace ActorLab.Core;
 /// <summary>
 /// Names places in the code of roles as their authors know them, such as <c>PingPong.Pinger.Receive</c>, for sentences about what is wrong there.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class RoleCode
 {
     /// <summary>A type with the last part of its namespace and the types around it.</summary>

@@ -6,7 +6,6 @@ namespace ActorLab.Core;
 /// Reads the messages and disks in recordings and run files. Unlike a journal these store no form, so bytes that today's codec
 /// rejects are tried in the role's <see cref="IMigratedDisk.EarlierForms">earlier forms</see>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class StoredForms
 {
     /// <exception cref="MemoryPackSerializationException">The bytes fit no form.</exception>

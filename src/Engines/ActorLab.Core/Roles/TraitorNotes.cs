@@ -16,10 +16,10 @@ public static class TraitorNotes
     internal static Effect.Note Silence(string whom) => new($"says nothing to {whom}") { IsOfBetrayal = true };
 
     /// <summary>Whether a turn noted that it lies to the receiver of one of its messages.</summary>
-    internal static bool IsLie(IReadOnlyList<Effect> effects, Effect.Send send) =>
+    public static bool IsLie(IReadOnlyList<Effect> effects, Effect.Send send) =>
         effects.Any(effect => effect is Effect.Note note && note.LiesTo == send.To);
 
     /// <summary>The texts of a turn's notes of lies and silences.</summary>
-    internal static IEnumerable<string> In(IEnumerable<Effect> effects) =>
+    public static IEnumerable<string> In(IEnumerable<Effect> effects) =>
         effects.OfType<Effect.Note>().Where(note => note.IsOfBetrayal).Select(note => note.Text);
 }

@@ -3,7 +3,7 @@ using System.Buffers;
 namespace ActorLab.Core;
 
 /// <summary>A role around another one, with the same messages and the same disk.</summary>
-internal abstract class WrappingBinding(RoleBinding loyal) : RoleBinding
+public abstract class WrappingBinding(RoleBinding loyal) : RoleBinding
 {
     protected RoleBinding Loyal => loyal;
 

@@ -23,7 +23,7 @@ public sealed record Coverage(string Noun, Func<IWorld, long>? Count = null)
     internal bool IsCondition { get; private init; }
 
     /// <summary>Whether it names a situation that a setting may well lack, so that a user's test does not insist on it.</summary>
-    internal bool IsOptional { get; private init; }
+    public bool IsOptional { get; private init; }
 
     /// <summary>Counts the events of one turn. It applies where <see cref="Count"/> is null.</summary>
     private Func<Happening, int> CountOfTurn { get; init; } = CountAnswers;
@@ -36,9 +36,9 @@ public sealed record Coverage(string Noun, Func<IWorld, long>? Count = null)
     public static Coverage Turns(string noun, Func<Happening, bool> isOne) =>
         new(noun) { CountOfTurn = turn => isOne(turn) ? 1 : 0, IsOptional = true };
 
-    internal long CountIn(IWorld world) => Count is null ? 0 : OrZero(Count, world);
+    public long CountIn(IWorld world) => Count is null ? 0 : OrZero(Count, world);
 
-    internal int CountIn(Happening turn) => Count is null ? OrZero(CountOfTurn, turn) : 0;
+    public int CountIn(Happening turn) => Count is null ? OrZero(CountOfTurn, turn) : 0;
 
     private static int CountAnswers(Happening turn) =>
         turn.Effects.Count(effect => effect is Effect.Report { Event: HistoryEvent.Completed { Outcome: Outcome.Ok } });

@@ -3,8 +3,8 @@ namespace ActorLab.Core;
 /// <summary>Models over shared variables, for <see cref="Algorithm.Models"/>: a <c>ModelFamily</c> or a <c>LockModel</c>.</summary>
 public interface IModelFamily
 {
-    internal string Name { get; }
+    string Name { get; }
 
     /// <summary>The code that builds a model.</summary>
-    internal Delegate Build { get; }
+    Delegate Build { get; }
 }

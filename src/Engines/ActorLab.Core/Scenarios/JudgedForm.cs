@@ -4,7 +4,7 @@ namespace ActorLab.Core;
 /// Operations as a guarantee's judge reads them, and the bytes in which their replies get from a node to a client in another process.
 /// The guarantee says which type those bytes hold, so the sender never does.
 /// </summary>
-internal abstract class JudgedForm
+public abstract class JudgedForm
 {
     /// <summary>The guarantee for a history whose operations are translated already.</summary>
     public abstract HistoryGuarantee Guarantee { get; }

@@ -14,12 +14,12 @@ public sealed record OperationParameter(
     public (long Least, long Most)? Range { get; init; }
 
     /// <summary>Whether an optional parameter is given by its place, even if it is not the first.</summary>
-    internal bool IsPositional { get; init; }
+    public bool IsPositional { get; init; }
 
     /// <summary>The only values that the console accepts; empty for any.</summary>
-    internal Seq<string> Choices { get; init; }
+    public Seq<string> Choices { get; init; }
 
-    internal bool RefusesEmpty { get; init; }
+    public bool RefusesEmpty { get; init; }
 }
 
 /// <summary>An operation that users of a scenario can request. One declaration serves the console, HTTP and workloads.</summary>
@@ -76,8 +76,8 @@ public sealed record OperationKind(
     public bool IsDrawn { get; init; }
 
     /// <summary>Given the role's state, returns the text that a simulated console prints instead of the reply.</summary>
-    internal Func<object, string>? ValueIn { get; init; }
+    public Func<object, string>? ValueIn { get; init; }
 
     /// <summary>Whether the arguments ask only for <see cref="ValueIn"/>, so that the role is sent nothing.</summary>
-    internal Func<Map<string, string>, bool>? OnlyReads { get; init; }
+    public Func<Map<string, string>, bool>? OnlyReads { get; init; }
 }

@@ -65,7 +65,7 @@ public abstract record Property(string Name, string Claim)
     public Seq<Premise> Assumes { get; init; }
 
     /// <summary>What must have happened for it to be tested; null if it declares nothing.</summary>
-    internal Coverage? TestedBy => this switch
+    public Coverage? TestedBy => this switch
     {
         Always always => always.Covers,
         Temporal temporal when ReferenceEquals(temporal.Covers, Coverage.Waiting) =>
@@ -75,7 +75,7 @@ public abstract record Property(string Name, string Claim)
     };
 
     /// <summary>The headline of a failure that comes with a false premise; null if all premises are true.</summary>
-    internal string? HeadlineOfFailure(IWorld world, FaultsSoFar faults)
+    public string? HeadlineOfFailure(IWorld world, FaultsSoFar faults)
     {
         try
         {

@@ -1,7 +1,7 @@
 namespace ActorLab.Core;
 
 /// <summary>Whether one run has tested one property, by the property's <see cref="Coverage"/>. A host shows it turns and worlds.</summary>
-internal sealed class RunEvidence(Coverage coverage)
+public sealed class RunEvidence(Coverage coverage)
 {
     private long _count;
 
@@ -27,9 +27,9 @@ internal sealed class RunEvidence(Coverage coverage)
     public (long Count, string Sentence) Describe(IWorld world)
     {
         _count = Math.Max(_count, coverage.CountIn(world));
-        var judged = !IsFound ? $"No {coverage.Noun} has been judged yet."
-            : coverage.IsCondition ? $"Judged on at least one {coverage.Noun}."
-            : $"Judged on {Counted.Of(_count, coverage.Noun)}.";
+        var judged = !IsFound ? $"No {coverage.Noun} has been checked yet."
+            : coverage.IsCondition ? $"Checked on at least one {coverage.Noun}."
+            : $"Checked on {Counted.Of(_count, coverage.Noun)}.";
         return (_count, $"{judged} {coverage.LeftOut(world)}".TrimEnd());
     }
 }

@@ -71,7 +71,7 @@ public sealed record Scenario
     public Seq<OperationKind> Operations { get; init; }
 
     /// <summary>Operations for the playground alone, where these roles stand in for a cluster's code that has its own commands.</summary>
-    internal Seq<OperationKind> SimulatedOperations { get; init; }
+    public Seq<OperationKind> SimulatedOperations { get; init; }
 
     /// <summary>The operations that the simulator and the checker submit: each at most once, and in any order across targets.</summary>
     public Seq<PlannedOperation> Workload { get; init; }
@@ -170,6 +170,12 @@ public sealed record Scenario
     public RoleBinding RoleAt(Address address) =>
         Placements.FirstOrDefault(placement => placement.Address == address)?.Role
         ?? throw new KeyNotFoundException($"The scenario {Name} has no role at {address}.");
+
+    /// <summary>Why one of its messages or disks cannot be written, as a sentence; null if all can.</summary>
+    public string? WhyNotEncodable() => Placements
+        .SelectMany(placement => placement.Role.Protocols.Append(placement.Role.DiskType))
+        .Where(type => type != typeof(Invoke)).Distinct()
+        .Select(DerivedCodec.WhyNot).FirstOrDefault(sentence => sentence is not null);
 }
 
 /// <summary>

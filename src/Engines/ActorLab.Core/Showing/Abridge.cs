@@ -1,7 +1,7 @@
 namespace ActorLab.Core;
 
 /// <summary>Shortens evidence without losing the part that a sentence is about.</summary>
-internal static class Abridge
+public static class Abridge
 {
     private const string Gap = "...";
 

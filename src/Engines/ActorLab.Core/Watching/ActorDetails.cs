@@ -8,7 +8,7 @@ namespace ActorLab.Core;
 /// <param name="Disk">What survives a crash.</param>
 /// <param name="Memory">The rest of its state.</param>
 /// <param name="Source">The text of its role's file. Only a lab has it, and only for the built-in algorithms.</param>
-internal sealed record ActorDetails(string Path, string Type, FieldFrame[] Disk, FieldFrame[] Memory, string? Source = null)
+public sealed record ActorDetails(string Path, string Type, FieldFrame[] Disk, FieldFrame[] Memory, string? Source = null)
 {
     private const int MaxFields = 60;
     private const int MaxItems = 12;

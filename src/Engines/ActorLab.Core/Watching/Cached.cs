@@ -1,7 +1,7 @@
 namespace ActorLab.Core;
 
 /// <summary>A part that several frames can share. It becomes JSON once, so it must not change.</summary>
-internal abstract class Cached(object value)
+public abstract class Cached(object value)
 {
     protected object Content => value;
 
@@ -9,7 +9,7 @@ internal abstract class Cached(object value)
 }
 
 /// <inheritdoc/>
-internal sealed class Cached<T>(T value) : Cached(value)
+public sealed class Cached<T>(T value) : Cached(value)
     where T : class
 {
     public T Value => (T)Content;

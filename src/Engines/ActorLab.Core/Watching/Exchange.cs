@@ -3,7 +3,7 @@ using ActorLab.Core.Figures;
 namespace ActorLab.Core;
 
 /// <summary>What a client was last asked and what came of it, for a card that has nothing else to show.</summary>
-internal sealed class Exchange(HistoryEvent.Invoked asked, HistoryEvent.Completed? end)
+public sealed class Exchange(HistoryEvent.Invoked asked, HistoryEvent.Completed? end)
 {
     private HistoryEvent.Invoked Asked => asked;
 

@@ -10,7 +10,7 @@ namespace ActorLab.Core;
 /// Writes the records of a frame without the serializer, whose start would delay the first frame in a browser. Names are in camel case,
 /// fields that are null are left out, and the text is printable ASCII.
 /// </summary>
-internal static class FrameJson
+public static class FrameJson
 {
     private static readonly ConditionalWeakTable<Type, Member[]> Members = [];
 

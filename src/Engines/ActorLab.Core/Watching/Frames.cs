@@ -12,7 +12,7 @@ namespace ActorLab.Core;
 /// <param name="Nodes">The processes.</param>
 /// <param name="Cuts">Directions that carry nothing, such as <c>n1>n2</c>.</param>
 /// <param name="Rules">The rules for messages that are in force.</param>
-internal sealed record Frame(long Now, NodeFrame[] Nodes, string[] Cuts, RuleFrame[] Rules)
+public sealed record Frame(long Now, NodeFrame[] Nodes, string[] Cuts, RuleFrame[] Rules)
 {
     public ScenarioFrame[] Scenarios { get; init; } = [];
 
@@ -54,7 +54,7 @@ internal sealed record Frame(long Now, NodeFrame[] Nodes, string[] Cuts, RuleFra
 }
 
 /// <summary>What a node is doing, on any host.</summary>
-internal enum NodeState
+public enum NodeState
 {
     Starting,
     Running,
@@ -65,17 +65,17 @@ internal enum NodeState
     Down,
 }
 
-internal static class NodeStates
+public static class NodeStates
 {
     public static string ToWord(this NodeState state) => FrameJson.NameOf($"{state}");
 }
 
-internal sealed record NodeFrame(string Name, NodeState Life, int? Pid = null, string? Machine = null);
+public sealed record NodeFrame(string Name, NodeState Life, int? Pid = null, string? Machine = null);
 
-internal sealed record RuleFrame(string Id, string Text);
+public sealed record RuleFrame(string Id, string Text);
 
 /// <summary>A time during which a fault was in force; it has no end while it still is.</summary>
-internal sealed record FaultBand(long From, long? To, string Text)
+public sealed record FaultBand(long From, long? To, string Text)
 {
     /// <summary>How far back the charts and their bands reach.</summary>
     public const long WindowMicros = 180_000_000;
@@ -86,7 +86,7 @@ internal sealed record FaultBand(long From, long? To, string Text)
 /// <param name="Kind"><c>fault</c>, or that of a highlight.</param>
 /// <param name="Text">A few words.</param>
 /// <param name="Scenario">Whose highlight it is, on a lab.</param>
-internal sealed record EventFrame(long At, string Kind, string Text, string? Scenario = null)
+public sealed record EventFrame(long At, string Kind, string Text, string? Scenario = null)
 {
     public const int MaxEvents = 30;
 

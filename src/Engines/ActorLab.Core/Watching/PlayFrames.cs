@@ -3,10 +3,13 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Core;
 
 /// <summary>Where a run in the browser is, its branches, and what can happen next.</summary>
-internal sealed record PlayFrame(int At, int Length, string Name, int Branch, string[] Branches, SavedFrame Saved)
+public sealed record PlayFrame(int At, int Length, string Name, int Branch, string[] Branches, SavedFrame Saved)
 {
     /// <summary>Why the run cannot go on.</summary>
     public string? Ending { get; init; }
+
+    /// <summary>Of a program that has ended by itself, without a crash; else null.</summary>
+    public int? ExitCode { get; init; }
 
     public long? NextDue { get; init; }
 
@@ -28,16 +31,16 @@ internal sealed record PlayFrame(int At, int Length, string Name, int Branch, st
 }
 
 /// <summary>A run as a link or the browser's storage keeps it. Its JSON is a released format.</summary>
-internal sealed record SavedFrame(Cached<JsonObject> Setup, string[][] Branches, int Branch, int? At);
+public sealed record SavedFrame(Cached<JsonObject> Setup, string[][] Branches, int Branch, int? At);
 
 /// <summary>A variable of a model that has no roles.</summary>
-internal sealed record VariableFrame(string Name, string Value, bool HasChanged);
+public sealed record VariableFrame(string Name, string Value, bool HasChanged);
 
 /// <summary>A line of a file, whose path starts at its project's folder.</summary>
-internal sealed record SourceLine(string File, int Number);
+public sealed record SourceLine(string File, int Number);
 
 /// <summary>A possible step. The page shows offers that are about the same message, timer or node together.</summary>
-internal sealed record OfferFrame(string Move, string Kind, string About, ToldTurn Turn)
+public sealed record OfferFrame(string Move, string Kind, string About, ToldTurn Turn)
 {
     /// <summary>The label of its button on the stage, if a timer or an operation starts it.</summary>
     public string? Prompt { get; init; }
@@ -47,22 +50,22 @@ internal sealed record OfferFrame(string Move, string Kind, string About, ToldTu
 }
 
 /// <summary>A command's outputs, as a lab sends them. While it waits, it has an id by which the page asks again.</summary>
-internal sealed record ReplyFrame(JsonObject[] Outputs, string? Id = null);
+public sealed record ReplyFrame(JsonObject[] Outputs, string? Id = null);
 
 /// <summary>What does not change during a run: the settings that the page offers, and the console's commands.</summary>
-internal sealed record AboutFrame(
+public sealed record AboutFrame(
     string Summary, string Paper, bool HasRoles, bool Decides, string? GivesUp, string[] Variants, BudgetFrame? Faults,
     SettingFrame[] Parameters, PaletteFrame[] Palettes);
 
 /// <summary>How many faults the checker allows a scenario.</summary>
-internal sealed record BudgetFrame(int Crashes, int Drops, int Duplicates);
+public sealed record BudgetFrame(int Crashes, int Drops, int Duplicates);
 
-internal sealed record SettingFrame(string Name, string Summary, int Usual, int Min, int Max, bool IsSwitch);
+public sealed record SettingFrame(string Name, string Summary, int Usual, int Min, int Max, bool IsSwitch);
 
-internal sealed record PaletteFrame(string Name, CommandFrame[] Commands);
+public sealed record PaletteFrame(string Name, CommandFrame[] Commands);
 
-internal sealed record CommandFrame(string Name, string Description, string? Example, ParameterFrame[] Parameters);
+public sealed record CommandFrame(string Name, string Description, string? Example, ParameterFrame[] Parameters);
 
-internal sealed record ParameterFrame(
+public sealed record ParameterFrame(
     string Name, string Description, string Kind, bool Positional, bool Mandatory, bool MayBeEmpty, string[] Allowed, double? Minimum,
     double? Maximum);

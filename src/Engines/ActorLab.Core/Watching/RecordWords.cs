@@ -3,7 +3,7 @@ using System.Text;
 namespace ActorLab.Core;
 
 /// <summary>Words a value for which its algorithm has none: <c>Send { To = n1 }</c> is <c>send (to n1)</c>.</summary>
-internal static class RecordWords
+public static class RecordWords
 {
     public static string Of(object value)
     {

@@ -4,7 +4,7 @@ using ActorLab.Core.Figures;
 namespace ActorLab.Core;
 
 /// <summary>What a page shows of a role's state, whichever host runs the role.</summary>
-internal static class RoleGlance
+public static class RoleGlance
 {
     /// <summary>
     /// The algorithm's own rows; if it has none, one row with its inspector's facts, its illustration's, or the fields of the state.

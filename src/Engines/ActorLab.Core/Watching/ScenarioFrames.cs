@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace ActorLab.Core;
 
 /// <summary>A scenario that runs. Its verdicts are null before the judge's first look.</summary>
-internal sealed record ScenarioFrame(
+public sealed record ScenarioFrame(
     string Name, IReadOnlyDictionary<string, int> Parameters, string Summary, string Legend, bool HasLeaders, Cached<PartFrame>[] Parts,
     VerdictFrame[]? Verdicts)
 {
@@ -35,7 +35,7 @@ internal sealed record ScenarioFrame(
 /// <param name="KeepsRealTime">Why it cannot be slowed down; null if it can.</param>
 /// <param name="HasHighlights">Whether time can stop at one.</param>
 /// <param name="LoadDelay">See <see cref="LiveForm.LoadDelay"/>, in milliseconds.</param>
-internal sealed record ScenarioTraits(
+public sealed record ScenarioTraits(
     string[] Messages, Cell? Setting = null, string? KeepsRealTime = null, bool HasHighlights = false, long LoadDelay = 0)
 {
     public static ScenarioTraits Of(Scenario scenario) =>
@@ -43,7 +43,7 @@ internal sealed record ScenarioTraits(
 }
 
 /// <summary>A scenario on one node, as it was last seen there.</summary>
-internal sealed record PartFrame(string Node, string Caption, long? Leads, string? Trouble, RowFrame[] Rows)
+public sealed record PartFrame(string Node, string Caption, long? Leads, string? Trouble, RowFrame[] Rows)
 {
     /// <summary>Null where the actors are not known.</summary>
     public ActorFrame[]? Actors { get; init; }
@@ -62,7 +62,7 @@ internal sealed record PartFrame(string Node, string Caption, long? Leads, strin
 }
 
 /// <inheritdoc cref="StateRow"/>
-internal sealed record RowFrame(string Name, StateCell[] Cells, long? First, string? Note, bool ShouldAgree)
+public sealed record RowFrame(string Name, StateCell[] Cells, long? First, string? Note, bool ShouldAgree)
 {
     private const int MaxText = 120;
 
@@ -84,11 +84,10 @@ internal sealed record RowFrame(string Name, StateCell[] Cells, long? First, str
 }
 
 /// <summary>A message to another node, and how many milliseconds before the frame it left. A program has no roles.</summary>
-internal sealed record SampleFrame(string To, string Name, bool IsLost, long Age, bool IsLie, string? FromRole, string? ToRole);
+public sealed record SampleFrame(string To, string Name, bool IsLost, long Age, bool IsLie, string? FromRole, string? ToRole);
 
-/// <summary>What is known of a property. Its standing is <c>holds</c>, <c>broken</c>, <c>notJudged</c> or <c>idle</c>.</summary>
-internal sealed record VerdictFrame(
-    string Name, string Claim, string Standing, string Sentence, long At, string? Verdict = null, bool NeedsFreshStart = false)
+/// <summary>What is known of a property. Its verdict is <c>holds</c>, <c>broken</c>, <c>undecided</c> or <c>unchecked</c>.</summary>
+public sealed record VerdictFrame(string Name, string Claim, string Verdict, string Sentence, long At, bool NeedsFreshStart = false)
 {
     /// <summary>The start of the sentence, if that names an assumption which the run has broken. A lab leaves it null.</summary>
     public string? Headline { get; init; }
@@ -99,12 +98,12 @@ internal sealed record VerdictFrame(
 
 /// <param name="Rate">Commands a second.</param>
 /// <param name="Remark">Why some commands are not understood, or the totals of an application's requests.</param>
-internal sealed record LoadStatus(int Rate, string? Remark = null);
+public sealed record LoadStatus(int Rate, string? Remark = null);
 
-internal sealed record LoggedOperation(long At, string Node, string Command, Outcome Outcome, string Answer, double Millis);
+public sealed record LoggedOperation(long At, string Node, string Command, Outcome Outcome, string Answer, double Millis);
 
 /// <summary>One point of the charts.</summary>
-internal sealed record PeriodFrame(long From, long To, CountsFrame Counts);
+public sealed record PeriodFrame(long From, long To, CountsFrame Counts);
 
 /// <summary>How operations ended. The times are the sum and the maximum over those that were answered.</summary>
-internal sealed record CountsFrame(long Answered, long Refused, long Unknown, double Millis, double MaxMillis);
+public sealed record CountsFrame(long Answered, long Refused, long Unknown, double Millis, double MaxMillis);

@@ -4,7 +4,7 @@ namespace ActorLab.Core;
 /// <param name="Layout">The name of a <see cref="Figures.StageLayout"/>.</param>
 /// <param name="Roles">In the order of their columns or rows.</param>
 /// <param name="Groups">What is outlined at this moment.</param>
-internal sealed record StageFrame(string Layout, string[] Roles, GroupFrame[] Groups)
+public sealed record StageFrame(string Layout, string[] Roles, GroupFrame[] Groups)
 {
     /// <summary>Null if there are none.</summary>
     public ArrowFrame[]? Arrows { get; init; }
@@ -17,10 +17,10 @@ internal sealed record StageFrame(string Layout, string[] Roles, GroupFrame[] Gr
 }
 
 /// <summary>A value that some run of the scenario decides.</summary>
-internal sealed record OutcomeFrame(string Value, OutcomeStanding Standing);
+public sealed record OutcomeFrame(string Value, OutcomeStanding Standing);
 
 /// <summary>What is known of an outcome at one moment.</summary>
-internal enum OutcomeStanding
+public enum OutcomeStanding
 {
     Decided,
     Possible,
@@ -31,13 +31,13 @@ internal enum OutcomeStanding
 }
 
 /// <summary>An arrow that stays, between nodes or addresses.</summary>
-internal sealed record ArrowFrame(string From, string To, string Label, string Ink);
+public sealed record ArrowFrame(string From, string To, string Label, string Ink);
 
 /// <summary>An outline around some actors, by their addresses.</summary>
-internal sealed record GroupFrame(string Label, string Ink, string[] Members);
+public sealed record GroupFrame(string Label, string Ink, string[] Members);
 
 /// <summary>One actor's <see cref="Figures.ActorCard"/>, with what it is collecting.</summary>
-internal sealed record ActorFrame(
+public sealed record ActorFrame(
     string Role, string? Status, string Ink, bool IsTraitor, FieldFrame[] Fields, string? Row, LiveTally? Tally)
 {
     /// <summary>The name of an <see cref="Figures.ActorShape"/> in lower case; null for the usual one of its role.</summary>
@@ -52,13 +52,13 @@ internal sealed record ActorFrame(
 }
 
 /// <summary>The first items of a queue, and how many it has in all.</summary>
-internal sealed record QueueFrame(FieldFrame[] Items, int Length);
+public sealed record QueueFrame(FieldFrame[] Items, int Length);
 
 /// <summary>The value in an actor's shape.</summary>
-internal sealed record FaceFrame(string Text, string Ink, bool IsHollow);
+public sealed record FaceFrame(string Text, string Ink, bool IsHollow);
 
 /// <summary>A line of a card. A clause has an empty name.</summary>
-internal sealed record FieldFrame(string Name, string Text, string Ink)
+public sealed record FieldFrame(string Name, string Text, string Ink)
 {
     /// <summary>Whether the actor would show the same after a crash. Null if it is empty, or no crash is on offer.</summary>
     public bool? SurvivesCrash { get; init; }

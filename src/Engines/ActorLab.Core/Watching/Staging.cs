@@ -3,7 +3,7 @@ using ActorLab.Core.Figures;
 namespace ActorLab.Core;
 
 /// <summary>Puts a scenario's actors on the stage, whichever host runs them.</summary>
-internal static class Staging
+public static class Staging
 {
     private const int MaxFields = 4;
     private const int MaxGuessedFields = 3;

@@ -6,7 +6,7 @@ namespace ActorLab.Core;
 /// <param name="Why">What the role made of it; empty if nothing changed.</param>
 /// <param name="Sends">What it sent; empty for nothing.</param>
 /// <param name="Highlight">Its mark in pictures.</param>
-internal sealed record ToldTurn(string Role, string What, string Why, string Sends, Highlight? Highlight)
+public sealed record ToldTurn(string Role, string What, string Why, string Sends, Highlight? Highlight)
 {
     /// <summary>A user's operation started it.</summary>
     public bool IsAsked { get; init; }

@@ -7,7 +7,7 @@ namespace ActorLab.Core;
 /// Says in one line why a turn happened and what came of it. An algorithm can give its paper's reason; otherwise the role's notes speak, or
 /// the facts or fields that changed.
 /// </summary>
-internal sealed class TurnWords(Scenario scenario, LiveForm form)
+public sealed class TurnWords(Scenario scenario, LiveForm form)
 {
     private const int MaxChanges = 3;
     private const int MaxValue = 40;

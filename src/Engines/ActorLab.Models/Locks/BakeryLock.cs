@@ -41,7 +41,7 @@ public static class BakeryLock
 
         if (seen is not null)
         {
-            l.Model.Always("Seen", "Every world is heard of.", s =>
+            l.Model.Always("Seen", "Every state is heard of.", s =>
             {
                 var rank = r.Ranks.Of(s);
                 seen(string.Join("; ", l.Processes.Select(p =>

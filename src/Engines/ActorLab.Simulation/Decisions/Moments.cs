@@ -7,7 +7,7 @@ namespace ActorLab.Simulation;
 /// to the recorded one where something is left out: what happens at the same time as before is decided as before, however much
 /// was sent or drawn until then.
 /// </summary>
-internal sealed class Moments
+public sealed class Moments
 {
     private const int Lost = -1;
 
@@ -56,7 +56,7 @@ internal sealed class Moments
 /// <param name="Messages">What became of the messages that arrive.</param>
 /// <param name="Removed">The places of those that are lost now.</param>
 /// <param name="Once">The places of those that arrive once now.</param>
-internal sealed record LooseReplay(Moments Moments, Seq<DecidedMessage> Messages, HashSet<int> Removed, HashSet<int> Once)
+public sealed record LooseReplay(Moments Moments, Seq<DecidedMessage> Messages, HashSet<int> Removed, HashSet<int> Once)
 {
     /// <summary>What becomes of a message: null where that is not known, and a delay below 0 where it is lost.</summary>
     public DecidedMessage? FateAt(Address from, Address to, long at, int nth)

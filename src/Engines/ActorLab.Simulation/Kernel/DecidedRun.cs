@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Simulation;
 
 /// <summary>Decisions, by what they decide.</summary>
-internal sealed class DecidedRun
+public sealed class DecidedRun
 {
     private readonly Dictionary<(Address From, Address To, long Number), DecidedMessage> _messages;
     private readonly Dictionary<string, Seq<long>> _draws;

@@ -5,7 +5,7 @@ using ActorLab.Core;
 namespace ActorLab.Simulation;
 
 /// <summary>Writes down what a run decides.</summary>
-internal sealed class DecisionLog
+public sealed class DecisionLog
 {
     private readonly List<DecidedOperation> _operations = [];
     private readonly List<DecidedClock> _clocks = [];

@@ -9,7 +9,7 @@ namespace ActorLab.Simulation;
 /// <param name="Effects">All effects of the turn.</param>
 /// <param name="Index">The event of the turn.</param>
 /// <param name="IsShown">Observers and properties have seen it.</param>
-internal readonly record struct PendingTurn(
+public readonly record struct PendingTurn(
     object? Disk, object State, Input? Input, IReadOnlyList<Effect> Effects, long Index, bool IsShown);
 
 /// <summary>
@@ -19,7 +19,7 @@ internal readonly record struct PendingTurn(
 /// </summary>
 /// <param name="empty">What is on it at first.</param>
 /// <param name="remembered">How many earlier disks it can fall back to, where disks lie.</param>
-internal sealed class DiskPipeline(object empty, int remembered)
+public sealed class DiskPipeline(object empty, int remembered)
 {
     private readonly Queue<PendingTurn> _waiting = [];
     private readonly LinkedList<object> _earlier = [];

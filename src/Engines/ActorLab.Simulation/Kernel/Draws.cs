@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Simulation;
 
 /// <summary>Where the waits of timers, the times of syncs and works, the first errors of clocks and the choices of roles come from: streams, or decisions.</summary>
-internal sealed class Draws
+public sealed class Draws
 {
     private readonly RandomStream _syncs;
     private readonly RandomStream _clocks;

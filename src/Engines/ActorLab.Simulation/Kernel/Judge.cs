@@ -1,3 +1,4 @@
+using ActorLab.Checking;
 using ActorLab.Core;
 
 namespace ActorLab.Simulation;
@@ -163,14 +164,14 @@ internal sealed class Judge
         return first;
     }
 
-    private Finding FindingOf(int index, Violation? violation) => _properties[index] switch
+    private VerdictKind FindingOf(int index, Violation? violation) => _properties[index] switch
     {
-        Property.Sometimes or Property.Frequency => _reached[index] ? Finding.Reached : Finding.NotReached,
-        var property when _broken[index] || violation?.Property == property.Name => Finding.Violated,
-        Property.Temporal or Property.OfHistory when !_held[index] => Finding.NotJudged,
-        Property.Mean => Finding.NotJudged,
-        _ when IsOutside || Evidence.Lacks(index) => Finding.NotJudged,
-        _ => Finding.Held,
+        Property.Sometimes or Property.Frequency => _reached[index] ? VerdictKind.Reached : VerdictKind.NeverReached,
+        var property when _broken[index] || violation?.Property == property.Name => VerdictKind.Violated,
+        Property.Temporal or Property.OfHistory when !_held[index] => VerdictKind.NotJudged,
+        Property.Mean => VerdictKind.NotJudged,
+        _ when IsOutside || Evidence.Lacks(index) => VerdictKind.NotJudged,
+        _ => VerdictKind.Holds,
     };
 
     private string? Broken(int index)

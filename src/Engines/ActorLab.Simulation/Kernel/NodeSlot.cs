@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Simulation;
 
 /// <summary>A node: what crashes, restarts, pauses and is partitioned.</summary>
-internal sealed class NodeSlot(int index, NodeId id, long clockOffset)
+public sealed class NodeSlot(int index, NodeId id, long clockOffset)
 {
     public int Index => index;
 
@@ -38,7 +38,7 @@ internal sealed class NodeSlot(int index, NodeId id, long clockOffset)
 }
 
 /// <summary>The physical clock of a node, in microseconds.</summary>
-internal sealed class NodeClock(long offset)
+public sealed class NodeClock(long offset)
 {
     private long _offset = offset;
     private long _since;

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Simulation;
 
 /// <summary>The roles and nodes of a run, by number and by name.</summary>
-internal sealed class Places
+public sealed class Places
 {
     private readonly AddressBook _byAddress;
     private readonly Dictionary<NodeId, NodeSlot> _byNode;

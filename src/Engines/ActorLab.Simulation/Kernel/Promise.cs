@@ -57,7 +57,7 @@ internal abstract class Promise(long middle)
         Formula.Not not => !Holds(not.Of, world),
         Formula.And and => Holds(and.Left, world) && Holds(and.Right, world),
         Formula.Or or => Holds(or.Left, world) || Holds(or.Right, world),
-        _ => throw new InvalidOperationException("Only formulas about a single world hold in one."),
+        _ => throw new InvalidOperationException("Only formulas about a single state hold in one."),
     };
 
     private static string Seconds(long micros) => FormattableString.Invariant($"{micros / 1e6:0.000} s");

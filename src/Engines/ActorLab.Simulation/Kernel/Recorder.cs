@@ -130,7 +130,7 @@ internal sealed class Recorder(bool keep, bool hashes = true)
 }
 
 /// <summary>A place of a run: an address, and the number that the trace hash knows it by.</summary>
-internal sealed record Place(int Number, Address Address);
+public sealed record Place(int Number, Address Address);
 
 /// <summary>The part of an event that only people and replays read.</summary>
 internal readonly record struct EventRecord(string? Text, UInt128 State = default);

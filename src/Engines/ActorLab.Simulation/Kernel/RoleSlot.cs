@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Simulation;
 
 /// <summary>A role at its address: its state in memory, its disk, its timers.</summary>
-internal sealed class RoleSlot
+public sealed class RoleSlot
 {
     private const int WritesRemembered = 8;
 
@@ -86,7 +86,7 @@ internal sealed class RoleSlot
 /// A timer of a role. It has at most one live place on the timeline: a role that starts its timer anew at every message
 /// only moves the deadline, and the place on the timeline follows when it comes due.
 /// </summary>
-internal sealed class ArmedTimer(string name)
+public sealed class ArmedTimer(string name)
 {
     public const long Nowhere = long.MaxValue;
 

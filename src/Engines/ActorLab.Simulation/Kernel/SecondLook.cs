@@ -7,7 +7,7 @@ namespace ActorLab.Simulation;
 /// Takes some turns of a role a second time, for one that is not deterministic cannot be replayed. It stands between the role and its dice, to
 /// know what they showed.
 /// </summary>
-internal sealed class SecondLook(IChoices dice, long seed) : IChoices
+public sealed class SecondLook(IChoices dice, long seed) : IChoices
 {
     /// <summary>Of so many turns one is taken twice. Other seeds look at other turns.</summary>
     private const int OneIn = 61;

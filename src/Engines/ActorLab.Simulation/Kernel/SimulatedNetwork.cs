@@ -10,7 +10,7 @@ namespace ActorLab.Simulation;
 /// <param name="SentAt">The event of the sending.</param>
 /// <param name="Incarnation">Of the sender's node: a message between its own roles dies with it.</param>
 /// <param name="Text">Its contents in words; null where nobody wants them.</param>
-internal sealed record Envelope(RoleSlot From, RoleSlot To, object Message, long Number, long SentAt, long Incarnation, string? Text);
+public sealed record Envelope(RoleSlot From, RoleSlot To, object Message, long Number, long SentAt, long Incarnation, string? Text);
 
 /// <summary>
 /// Links between roles: delays, order, loss, repetition, cuts. A link is cut in one direction, at the sending and at the

@@ -7,18 +7,18 @@ public sealed partial class SimulationRun
 {
     private readonly List<Envelope> _heldByHand = [];
 
-    internal Places Places => _places;
+    public Places Places => _places;
 
-    internal Set<Link> Cuts => _network.Links.All;
+    public Set<Link> Cuts => _network.Links.All;
 
-    internal Seq<LinkRule> Rules => _network.Faults.Rules;
+    public Seq<LinkRule> Rules => _network.Faults.Rules;
 
-    internal bool IsOutsideAssumption => _judge.IsOutside;
+    public bool IsOutsideAssumption => _judge.IsOutside;
 
-    internal Seq<Verdict> Verdicts => _judge.Verdicts(_violation);
+    public Seq<Verdict> Verdicts => _judge.Verdicts(_violation);
 
     /// <summary>The messages under way, the soonest first. Those that are held come last, and have no time.</summary>
-    internal List<(Envelope Envelope, long? Due)> MessagesUnderWay()
+    public List<(Envelope Envelope, long? Due)> MessagesUnderWay()
     {
         var messages = new List<(Envelope Envelope, long? Due)>();
         foreach (var (time, occurrence) in _timeline.Pending())
@@ -36,7 +36,7 @@ public sealed partial class SimulationRun
     }
 
     /// <summary>The armed timers, in no order.</summary>
-    internal IEnumerable<(RoleSlot Role, ArmedTimer Timer)> ArmedTimers()
+    public IEnumerable<(RoleSlot Role, ArmedTimer Timer)> ArmedTimers()
     {
         foreach (var (_, occurrence) in _timeline.Pending())
         {
@@ -49,7 +49,7 @@ public sealed partial class SimulationRun
 
     /// <summary>When something next comes due; null if nothing will. A timer that was cancelled or moved does not count.</summary>
     /// <param name="skipsWaitingTimers">Whether to leave out the overdue timers of a round that still has messages under way.</param>
-    internal long? NextDue(bool skipsWaitingTimers)
+    public long? NextDue(bool skipsWaitingTimers)
     {
         var roundWaits = skipsWaitingTimers && _scenario.Timing == Timing.SynchronousRounds && SomethingIsUnderWay;
         var next = long.MaxValue;
@@ -68,22 +68,22 @@ public sealed partial class SimulationRun
         return next == long.MaxValue ? null : next;
     }
 
-    internal void DeliverNow(Envelope envelope)
+    public void DeliverNow(Envelope envelope)
     {
         Withdraw(envelope);
         Do(DeliveryOf(envelope));
     }
 
-    internal void Lose(Envelope envelope)
+    public void Lose(Envelope envelope)
     {
         Withdraw(envelope);
         _network.LoseByHand(envelope);
     }
 
-    internal void Repeat(Envelope envelope) => _network.RepeatByHand(envelope);
+    public void Repeat(Envelope envelope) => _network.RepeatByHand(envelope);
 
     /// <summary>The message stays under way until it is delivered or lost by hand.</summary>
-    internal void Hold(Envelope envelope)
+    public void Hold(Envelope envelope)
     {
         Withdraw(envelope);
         _heldByHand.Add(envelope);

@@ -5,7 +5,7 @@ namespace ActorLab.Simulation;
 /// <content>Faults, and what follows from them.</content>
 public sealed partial class SimulationRun
 {
-    internal FaultsSoFar Faults => new()
+    public FaultsSoFar Faults => new()
     {
         Stopped = _places.Nodes.Where(node => node.WasStopped).Select(node => node.Id).ToSet(),
         WrongClocks = _places.Nodes.Where(node => node.Clock.HasMissedTrueTime).Select(node => node.Id).ToSet(),

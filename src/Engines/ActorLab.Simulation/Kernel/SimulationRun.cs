@@ -88,7 +88,7 @@ public sealed partial class SimulationRun
     public Violation? Violation => _violation;
 
     /// <summary>How many faults have been recorded so far: see <see cref="SimulationOptions.RecordDecisions"/>.</summary>
-    internal int RecordedFaults => _log?.FaultCount ?? 0;
+    public int RecordedFaults => _log?.FaultCount ?? 0;
 
     /// <summary>Does what comes due next.</summary>
     /// <returns>False when the run has ended.</returns>

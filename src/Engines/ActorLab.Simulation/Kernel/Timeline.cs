@@ -1,7 +1,7 @@
 namespace ActorLab.Simulation;
 
 /// <summary>What comes due.</summary>
-internal enum Due
+public enum Due
 {
     Delivery,
     Expiry,
@@ -26,13 +26,13 @@ internal enum Due
 /// <param name="Index">The role, the node or the line it concerns, by its kind.</param>
 /// <param name="Stamp">The version of what it concerns: an older one than the present means that it is void.</param>
 /// <param name="Subject">An envelope, a timer, by its kind.</param>
-internal readonly record struct Occurrence(Due What, int Index, long Stamp = 0, object? Subject = null);
+public readonly record struct Occurrence(Due What, int Index, long Stamp = 0, object? Subject = null);
 
 /// <summary>
 /// Virtual time, in microseconds: what comes due, earliest first. Of what comes due at once, faults are first and operations
 /// next, so that a run that takes them from a list takes them at the same place; then what was scheduled first.
 /// </summary>
-internal sealed class Timeline
+public sealed class Timeline
 {
     private const int MaxSoon = 64;
 

@@ -80,22 +80,22 @@ public sealed record SimulationOptions
     internal LooseReplay? Loosely { get; init; }
 
     /// <summary>The time within which the scenario's own workload is submitted; null for all the time before the quiet period.</summary>
-    internal TimeSpan? WorkloadWithin { get; init; }
+    public TimeSpan? WorkloadWithin { get; init; }
 
     /// <summary>Told at each crash, for each role of the node.</summary>
-    internal Action<Core.Figures.UndoneTurns>? WatchUndone { get; init; }
+    public Action<Core.Figures.UndoneTurns>? WatchUndone { get; init; }
 
     /// <summary>Told of each crash, restart, pause and resumption of a node, and of each change of the cuts or the link rules.</summary>
-    internal Action<FaultAction>? WatchFault { get; init; }
+    public Action<FaultAction>? WatchFault { get; init; }
 
     /// <summary>Told the effects of each turn once its disk is safe, even if that turn violates a property.</summary>
-    internal Action<Address, IReadOnlyList<Effect>>? WatchReleased { get; init; }
+    public Action<Address, IReadOnlyList<Effect>>? WatchReleased { get; init; }
 
     /// <summary>Without the trace hash: for runs of which only the verdicts and counts are read.</summary>
-    internal bool IsTrial { get; init; }
+    public bool IsTrial { get; init; }
 
     /// <summary>Whether the run goes on, unjudged, once the scenario's assumption is false, as real nodes do.</summary>
-    internal bool OutlivesAssumption { get; init; }
+    public bool OutlivesAssumption { get; init; }
 
     /// <summary>Whether a crash may take acknowledged writes.</summary>
     internal bool DisksLie => Faults.DiskLies > 0
@@ -104,7 +104,7 @@ public sealed record SimulationOptions
     internal long MostOff => (ClockOff ?? ClockError).Micros();
 
     /// <summary>Whether a very short quiet part leaves liveness undecided. A program that sets its own times gets what it asks for.</summary>
-    internal bool DoubtsShortQuiet { get; init; }
+    public bool DoubtsShortQuiet { get; init; }
 
     internal long QuietFrom => Math.Max(0, VirtualTime.Micros() - Quiet.Micros());
 

@@ -1,3 +1,4 @@
+using ActorLab.Checking;
 using ActorLab.Core;
 
 namespace ActorLab.Simulation;
@@ -15,28 +16,15 @@ public enum Ending
 }
 
 /// <summary>What a run found about one property.</summary>
-public enum Finding
+/// <param name="Property">Its name.</param>
+/// <param name="Kind">
+/// It is <see cref="VerdictKind.NotJudged"/> for a property that is checked at the end, if the run ended early or had no quiet period, or
+/// the check of its history could not decide. The same goes for a formula that a run cannot check, and for every property if the run
+/// broke the scenario's assumption.
+/// </param>
+public sealed record Verdict(string Property, VerdictKind Kind)
 {
-    /// <summary>The property held in this run.</summary>
-    Held,
-    Violated,
-
-    /// <summary>The condition was true at some point in this run.</summary>
-    Reached,
-    NotReached,
-
-    /// <summary>
-    /// The run gives no verdict. For a property judged at the end, the run ended early or had no quiet period, or the history judge could
-    /// not decide. It is also the finding for a formula that a run cannot judge, and for every property if the run broke the scenario's
-    /// assumption.
-    /// </summary>
-    NotJudged,
-}
-
-/// <summary>What a run found about one property, by name.</summary>
-public sealed record Verdict(string Property, Finding Finding)
-{
-    internal const string TooShort = "It has not come true, but the quiet part was too short for the nodes' timeouts.";
+    public const string TooShort = "It has not come true, but the quiet part was too short for the nodes' timeouts.";
 
     /// <summary>
     /// Why the property's judge could not decide, as a sentence. Null if it did decide or was not asked, as in a run with no quiet period.
@@ -146,8 +134,8 @@ public sealed record SimulationResult
     /// <summary>When the decisions were taken; null as they are.</summary>
     internal Moments? Moments { get; init; }
 
-    public Finding FindingOf(string property) =>
-        Verdicts.FirstOrDefault(verdict => verdict.Property == property)?.Finding ?? throw new KeyNotFoundException(
+    public VerdictKind FindingOf(string property) =>
+        Verdicts.FirstOrDefault(verdict => verdict.Property == property)?.Kind ?? throw new KeyNotFoundException(
             $"{Scenario} has no property '{property}'. It has: {string.Join(", ", Verdicts.Select(v => v.Property))}.");
 
     /// <summary>Whether it ended when it should: it may have broken a claim, but only one that is judged then.</summary>
@@ -159,7 +147,7 @@ public sealed record SimulationResult
     /// </summary>
     public double? NumberOf(Property.OfRuns claim) => claim switch
     {
-        Property.Frequency when FindingOf(claim.Name) == Finding.Reached => 1,
+        Property.Frequency when FindingOf(claim.Name) == VerdictKind.Reached => 1,
         Property.Frequency when IsWhole => 0,
         Property.Mean mean when IsWhole => mean.Value(World),
         _ => null,

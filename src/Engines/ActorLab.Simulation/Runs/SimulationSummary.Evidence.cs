@@ -17,7 +17,7 @@ public sealed partial class SimulationSummary
             .Where(name => RunsThatHeld(name) == 0 && Doubts.All(doubt => doubt.Property != name))
         : [];
 
-    internal bool HasAnyHeld =>
+    public bool HasAnyHeld =>
         Properties.Any(property => RunsThatHeld(property.Name) > 0) || Estimates.Any(estimate => estimate.Holds == true);
 
     private Seq<Property> Properties => options.Properties ?? scenario.Properties;
@@ -67,6 +67,6 @@ public sealed partial class SimulationSummary
         Property.Sometimes => RunsThatReached(property.Name) == 0 ? "was never reached" : null,
         Property.OfRuns => Estimates.Single(estimate => estimate.Property == property).Holds is null ? "needs more runs" : null,
         { TestedBy.IsOptional: true } when HasAnyHeld && (property is Property.Always || options.Quiet > TimeSpan.Zero) => null,
-        _ => RunsThatHeld(property.Name) == 0 ? "was judged in no run" : null,
+        _ => RunsThatHeld(property.Name) == 0 ? "was checked in no run" : null,
     };
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using ActorLab.Checking;
 using ActorLab.Core;
 
 namespace ActorLab.Simulation;
@@ -202,11 +203,11 @@ public sealed partial class SimulationSummary(Scenario scenario, SimulationOptio
             foreach (var verdict in result.Verdicts)
             {
                 Doubt(verdict, result.Seed);
-                IDictionary<string, int>? found = verdict.Finding switch
+                IDictionary<string, int>? found = verdict.Kind switch
                 {
-                    Finding.Reached => _reached,
-                    Finding.Held => _held,
-                    Finding.Violated => _violated,
+                    VerdictKind.Reached => _reached,
+                    VerdictKind.Holds => _held,
+                    VerdictKind.Violated => _violated,
                     _ => null,
                 };
                 if (found is { } counts)

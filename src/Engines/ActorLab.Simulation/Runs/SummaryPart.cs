@@ -1,7 +1,6 @@
 namespace ActorLab.Simulation;
 
 /// <summary>A <see cref="SimulationSummary"/> as plain data. Parts add up to the same summary in any order.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SummaryPart(
     int Runs, int Outside, long Turns, TimeSpan VirtualTime, long Operations, long? Completed, long Crashes, long Partitions,
     IReadOnlyDictionary<string, int> Reached, IReadOnlyDictionary<string, int> Held, IReadOnlyDictionary<string, int> Violated,
@@ -11,5 +10,4 @@ public sealed record SummaryPart(
 /// <param name="Counts">How many runs fell into each bucket; empty buckets are left out.</param>
 /// <param name="Open">Runs that gave no number.</param>
 /// <param name="Example">The smallest seed in which the event happened.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TallyPart(IReadOnlyDictionary<int, long> Counts, long Open, long? Example);

@@ -4,13 +4,13 @@ using ActorLab.Core;
 using ActorLab.Models;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// Finds the parts of some algorithms by name. Each part is indexed on first use, so a command pays only for what it needs.
 /// </summary>
 /// <param name="load">Called once, when the first of them is needed.</param>
-internal sealed class AlgorithmSet(Func<Seq<Algorithm>> load)
+public sealed class AlgorithmSet(Func<Seq<Algorithm>> load)
 {
     /// <summary>The prefix of a family that nodes run as the checker explores it, such as <c>check:ping-pong</c>.</summary>
     public const string AsChecked = "check:";
@@ -87,8 +87,11 @@ internal sealed class AlgorithmSet(Func<Seq<Algorithm>> load)
             WithAlias(name) is { OnCluster: [var own, ..] } algorithm && algorithm.Name == name ? own.Name : null,
             AsChecked + name,
             WithAlias(name)?.OnCluster.FirstOrDefault()?.Name,
-            AsChecked + FamilyName(name),
+            AsChecked + FamilyName(name.StartsWith(AsChecked, StringComparison.Ordinal) ? name[AsChecked.Length..] : name),
         }.OfType<string>().FirstOrDefault(RunsOnNodes, name);
+
+    /// <summary>A family, a mutant or a lesson, as lists show it.</summary>
+    public string FullName(string name) => FullNames.Of(name, All.FirstOrDefault(one => one.Name == FullNames.FirstWord(name))?.Aliases);
 
     /// <summary>The family of a name such as <c>check:ping-pong</c>.</summary>
     public ScenarioFamily? FindAsChecked(string name) =>

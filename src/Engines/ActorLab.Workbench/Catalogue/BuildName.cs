@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// The name of a build: of the code that takes turns, and of the algorithms that are there. Another build may take other steps from the

@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The values that a user gave for the parameters of a scenario.</summary>
-internal static class GivenValues
+public static class GivenValues
 {
     /// <summary>The line of a parameter in <c>--list</c>.</summary>
     public static string HelpOf(ScenarioParameter parameter) =>

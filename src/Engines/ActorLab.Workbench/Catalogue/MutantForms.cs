@@ -1,9 +1,9 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Makes a scenario of its own from a mutant that a form offers to the live page.</summary>
-internal static class MutantForms
+public static class MutantForms
 {
     public const string Prefix = "mutant:";
 

@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>How the parameters of an operation are typed.</summary>
-internal static class OperationSyntax
+public static class OperationSyntax
 {
     /// <summary>What may be left out is a switch, unless it comes first: then its place says which it is.</summary>
     public static Parameter ParameterOf(OperationParameter parameter, int place)

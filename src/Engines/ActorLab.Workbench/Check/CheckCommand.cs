@@ -5,10 +5,10 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab check</c>.</summary>
-internal static class CheckCommand
+public static class CheckCommand
 {
     /// <summary>An empty table has about that size.</summary>
     private const long LeastMemory = 1 << 20;
@@ -42,7 +42,7 @@ internal static class CheckCommand
         var command = new Command(
             "check",
             "Explore every reachable state of a scenario or model, and every fair behaviour.\n"
-            + "Exit code: 0 all properties hold and every Sometimes was reached; 1 a violation; 2 bad input; 3 a bound was hit, or left nothing to check.\n"
+            + "Exit code: 0 all properties hold, and every situation that should be reachable was reached; 1 a violation; 2 bad input; 3 a bound was hit, or left nothing to check.\n"
             + "A deadlock is a violation: a state in which nothing can happen any more, and that is not a valid end.\n"
             + "With --valency: 0 when valencies were computed, whatever they are; 1 when a step failed; 2 and 3 as above.");
         command.Subcommands.Add(LocksCommand.Build(algorithms));
@@ -162,12 +162,12 @@ internal static class CheckCommand
         return ValencyView.VerdictOf(result).ToExitCode();
     }
 
-    public static RunVerdict VerdictOf(CheckResult result)
+    public static VerdictKind VerdictOf(CheckResult result)
     {
-        var ofSearch = result.Failure is not null ? RunVerdict.Broken
-            : result.Complete && !result.TestedNothing ? RunVerdict.Holds
-            : RunVerdict.Undecided;
-        return result.Verdicts.Select(verdict => verdict.ToVerdict()).Append(ofSearch).Worst();
+        var ofSearch = result.Failure is not null ? VerdictKind.Violated
+            : result.Complete && !result.TestedNothing ? VerdictKind.Holds
+            : VerdictKind.Undecided;
+        return result.Verdicts.Select(verdict => verdict.CountsAs).Append(ofSearch).Worst();
     }
 
     private static T Refused<T>(Func<T> check) => BadInputs.From(check, error => error is ArgumentException or NotSupportedException);
@@ -234,5 +234,4 @@ internal static class CheckCommand
 /// <param name="Name">Of the model.</param>
 /// <param name="Values">Its parameters.</param>
 /// <param name="World">Network and faults.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CheckRequest(string Name, IReadOnlyDictionary<string, int> Values, CheckWorld World);

@@ -2,13 +2,12 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>One thing that can be checked, with its parameters filled in.</summary>
 /// <param name="Properties">What it claims, followed by <see cref="ModelChecker.DeadlockFreedom"/>.</param>
 /// <param name="Check">Explores it.</param>
 /// <param name="Replay">Takes the steps of a story again.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CheckTarget(
     Seq<Property> Properties, Func<CheckOptions, CheckResult> Check, Func<Seq<int>, int?, Replayed> Replay)
 {
@@ -29,17 +28,12 @@ public sealed record CheckTarget(
 /// <param name="Parameters">What <c>--set</c> takes.</param>
 /// <param name="HasRoles">Whether it has a network and nodes.</param>
 /// <param name="Build">Fills in.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CheckFamily(
     string Name, string Summary, string Source, Seq<ScenarioParameter> Parameters, bool HasRoles,
     Func<ScenarioArguments, CheckWorld, CheckTarget> Build)
 {
     /// <summary>The scenarios that it is made of; null for a model over shared variables.</summary>
     public ScenarioFamily? Family { get; init; }
-
-    /// <summary>The scenarios or the textbook model of this name.</summary>
-    /// <exception cref="BadInput">There is none; the sentence lists the known ones.</exception>
-    public static CheckFamily Find(string name) => Find(ProgramDefaults.Algorithms, name);
 
     /// <exception cref="BadInput">Values that do not fit.</exception>
     public CheckTarget With(IReadOnlyDictionary<string, int> values, CheckWorld world)
@@ -59,8 +53,9 @@ public sealed record CheckFamily(
         string name, Seq<ScenarioParameter> parameters, IReadOnlyDictionary<string, int> values) =>
         GivenValues.ArgumentsOf(name, parameters, values);
 
-    /// <inheritdoc cref="Find(string)" />
-    internal static CheckFamily Find(AlgorithmSet algorithms, string name) =>
+    /// <summary>The scenarios or the textbook model of this name.</summary>
+    /// <exception cref="BadInput">There is none; the sentence lists the known ones.</exception>
+    public static CheckFamily Find(AlgorithmSet algorithms, string name) =>
         algorithms.Models.FirstOrDefault(known => known.Name == name) is { } model ? Of(model)
         : algorithms.FindFamily(algorithms.FamilyName(name)) is { } family ? Of(family)
         : throw new BadInput(Suggest.Unknown("model", name, algorithms.NamesLike(name, algorithms.CheckNames)));
@@ -68,7 +63,7 @@ public sealed record CheckFamily(
     /// <summary>Everything that can be checked, sorted by name.</summary>
     internal static IEnumerable<CheckFamily> All(AlgorithmSet algorithms) => algorithms.CheckNames.Select(name => Find(algorithms, name));
 
-    internal static CheckFamily Of(ScenarioFamily family) => new(
+    public static CheckFamily Of(ScenarioFamily family) => new(
         family.Name, family.Summary, family.Paper, family.Parameters, HasRoles: true, (arguments, world) =>
         {
             var scenario = world.ApplyTo(HistoryJudge.ForChecker(family, arguments));

@@ -4,7 +4,7 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A check as people and programs read it.</summary>
 internal sealed class CheckView(IRenderer renderer, bool json)
@@ -27,8 +27,9 @@ internal sealed class CheckView(IRenderer renderer, bool json)
                 continue;
             }
 
-            renderer.Show(new Output.Line([Cell.Strong(family.Name), $"  {family.Summary}"]));
-            if (algorithms.All.SelectMany(one => one.Aliases).Where(alias => alias != family.Name && algorithms.FamilyName(alias) == family.Name)
+            var shown = algorithms.FullName(family.Name);
+            renderer.Show(new Output.Line([Cell.Strong(shown), $"  {family.Summary}"]));
+            if (algorithms.All.SelectMany(one => one.Aliases).Where(alias => alias != shown && algorithms.FamilyName(alias) == family.Name)
                 .ToList() is { Count: > 0 } aliases)
             {
                 renderer.Show(new Output.Line([$"    also called: {string.Join(", ", aliases)}"]));
@@ -100,7 +101,7 @@ internal sealed class CheckView(IRenderer renderer, bool json)
     {
         Clear();
         renderer.Show(new Output.Table(
-            ["property", "verdict", "claim"],
+            ["property", "verdict", "meaning"],
             [.. result.Verdicts.Select(verdict => new Cell[] { Cell.Strong(verdict.Property.Name), CellOf(verdict), verdict.Property.Claim })]));
         foreach (var (title, story, error, violated) in Stories(result))
         {
@@ -116,14 +117,14 @@ internal sealed class CheckView(IRenderer renderer, bool json)
         }
 
         renderer.Show(new Output.Line(
-            [$"{name}: {Number(result.Distinct)} distinct worlds, {Number(result.Generated)} generated, depth {result.Depth}, "
+            [$"{name}: {Number(result.Distinct)} distinct states, {Number(result.Generated)} generated, depth {result.Depth}, "
                 + $"{Seconds(result.Elapsed)} s{(result.TemporalElapsed > TimeSpan.Zero ? $" and {Seconds(result.TemporalElapsed)} s for temporal properties" : "")}, "
                 + $"{Rate(result.Generated, result.Elapsed)}, {result.MemoryBytes >> 20} MiB, "
                 + $"{Number(result.Turns)} calls of its code"]));
         renderer.ShowLines(result.Remarks);
         if (result.StoppedBecause is { } reason)
         {
-            renderer.Show(new Output.Line([Cell.Warn($"The search is incomplete: {reason}. It reached depth {result.Depth}, with {Number(result.Waiting)} worlds still queued.")]));
+            renderer.Show(new Output.Line([Cell.Warn($"The search is incomplete: {reason}. It reached depth {result.Depth}, with {Number(result.Waiting)} states still queued.")]));
         }
 
         if (result.StoppedAtViolation && result.Verdicts.Any(verdict => verdict.Kind == VerdictKind.Undecided))
@@ -215,7 +216,7 @@ internal sealed class CheckView(IRenderer renderer, bool json)
 
     private static string WordOf(Verdict verdict) => WordOf(verdict.Property is Property.OfRuns ? VerdictKind.NotJudged : verdict.Kind);
 
-    private static Cell CellOf(Verdict verdict) => new(WordOf(verdict), verdict.ToVerdict().ToTone());
+    private static Cell CellOf(Verdict verdict) => new(WordOf(verdict), verdict.CountsAs.ToTone());
 
     private static string Number(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
 

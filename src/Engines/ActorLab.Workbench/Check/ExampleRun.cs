@@ -2,7 +2,7 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab check --example</c>: one run that shows what the algorithm does.</summary>
 internal static class ExampleRun

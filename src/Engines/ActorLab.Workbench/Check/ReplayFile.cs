@@ -3,7 +3,7 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A counterexample in a file.</summary>
 /// <param name="Format">1.</param>
@@ -17,7 +17,6 @@ namespace ActorLab.Lab;
 /// <param name="LoopsTo">After how many steps the cycle begins; null for a story that ends.</param>
 /// <param name="Steps">What each step was, to see that it still is.</param>
 /// <param name="Story">What happened, for versions that can no longer replay it; null in files of releases that did not keep it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ReplayFile(
     int Format, string Build, string Name, Dictionary<string, int> Values, CheckWorld World, string? Property, int Exit,
     int[] Ordinals, int? LoopsTo, string[] Steps, RecordedStory? Story = null)
@@ -26,13 +25,8 @@ public sealed record ReplayFile(
 
     private static readonly JsonSerializerOptions Form = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
-    /// <summary>
-    /// Identifies the code that runs now, whatever folder and commit it was built from. It only decides whether a file that does
-    /// not replay was changed or comes from another version.
-    /// </summary>
-    public static string ThisBuild => ProgramDefaults.Algorithms.CheckerBuild;
-
     /// <summary>Writes a story.</summary>
+    /// <param name="algorithms">The program's. Their build only decides whether a file that does not replay is of another version.</param>
     /// <param name="path">Where to.</param>
     /// <param name="request">What was checked.</param>
     /// <param name="story">The story.</param>
@@ -40,11 +34,7 @@ public sealed record ReplayFile(
     /// <param name="exit">The exit code of the check.</param>
     /// <returns>The file's full path.</returns>
     /// <exception cref="CommandFailed">It cannot be written.</exception>
-    public static string Save(string path, CheckRequest request, Story story, string? property, int exit) =>
-        Save(ProgramDefaults.Algorithms, path, request, story, property, exit);
-
-    /// <inheritdoc cref="Save(string, CheckRequest, Story, string?, int)" />
-    internal static string Save(AlgorithmSet algorithms, string path, CheckRequest request, Story story, string? property, int exit)
+    public static string Save(AlgorithmSet algorithms, string path, CheckRequest request, Story story, string? property, int exit)
     {
         var target = CheckFamily.Find(algorithms, request.Name).With(request.Values, request.World);
         var file = new ReplayFile(

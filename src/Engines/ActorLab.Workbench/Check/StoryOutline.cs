@@ -1,7 +1,7 @@
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// A long story with a traitor, made to fit a screen. A step is one line with the role's notes. Only the marked steps keep details: a lie

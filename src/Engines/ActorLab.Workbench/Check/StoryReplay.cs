@@ -2,10 +2,10 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A counterexample in a file whose steps were taken again, and still are what the file says.</summary>
-internal sealed record StoryReplay(CheckTarget Target, Story Story)
+public sealed record StoryReplay(CheckTarget Target, Story Story)
 {
     /// <summary>Takes the steps again.</summary>
     /// <exception cref="BadInput">The file speaks of what this version has not.</exception>
@@ -51,7 +51,7 @@ internal sealed record StoryReplay(CheckTarget Target, Story Story)
         }
 
         return WhyNot(file, target, replayed) is { } reason
-            ? throw new TakesOtherSteps($"it does not show what it claims, because {reason}")
+            ? throw new TakesOtherSteps($"it does not show the violation that it names, because {reason}")
             : new StoryReplay(target, replayed.Story);
     }
 

@@ -2,13 +2,13 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A story of the checker for a reader: its steps, marks at those that matter, and the values with which it ends.</summary>
 /// <param name="name">Of the scenario or model.</param>
 /// <param name="target">What was checked.</param>
 /// <param name="forms">The algorithm's forms on a cluster, whose words for a violation serve where the property has none.</param>
-internal sealed class StoryWords(string name, CheckTarget target, Seq<ClusterForm> forms)
+public sealed class StoryWords(string name, CheckTarget target, Seq<ClusterForm> forms)
 {
     public const string Mark = "<== ";
 

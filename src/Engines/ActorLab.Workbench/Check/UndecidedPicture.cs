@@ -2,7 +2,7 @@ using ActorLab.Checking;
 using ActorLab.Checking.Kernel;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The picture of FLP's endless run, which says that nobody decides and shows the valency after each step.</summary>
 internal static class UndecidedPicture

@@ -4,14 +4,14 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab check --valency</c>, as people and programs read it.</summary>
 internal sealed class ValencyView(IRenderer renderer)
 {
     /// <summary>It holds if the valencies were computed, whatever they are. It is broken if a role failed.</summary>
-    public static RunVerdict VerdictOf(ValencyResult result) =>
-        result.Complete ? RunVerdict.Holds : result.HasFailed ? RunVerdict.Broken : RunVerdict.Undecided;
+    public static VerdictKind VerdictOf(ValencyResult result) =>
+        result.Complete ? VerdictKind.Holds : result.HasFailed ? VerdictKind.Violated : VerdictKind.Undecided;
 
     public void Show(string name, ValencyResult result)
     {
@@ -19,7 +19,7 @@ internal sealed class ValencyView(IRenderer renderer)
         if (result.Complete)
         {
             renderer.Show(new Output.Table(
-                ["valency", "worlds", "starts"],
+                ["valency", "states", "starts"],
                 [.. result.KnownWorlds.Select(one => new Cell[]
                 {
                     Cell.Strong(one.Name), Number(one.Count),
@@ -30,7 +30,7 @@ internal sealed class ValencyView(IRenderer renderer)
             ShowRun(result);
         }
 
-        Line($"{name}: {Number(result.Distinct)} distinct worlds, {Number(result.Generated)} generated, depth {result.Depth}, "
+        Line($"{name}: {Number(result.Distinct)} distinct states, {Number(result.Generated)} generated, depth {result.Depth}, "
             + $"{result.Elapsed.TotalSeconds.ToString("F2", CultureInfo.InvariantCulture)} s");
         if (result.StoppedBecause is { } reason)
         {
@@ -103,12 +103,12 @@ internal sealed class ValencyView(IRenderer renderer)
         var fails = isExact ? "Lemma 2 fails" : "Lemma 2 fails within the bounds";
         if (lemma.Bivalent is { } bivalent)
         {
-            Title("Lemma 2: a bivalent initial world.");
+            Title("Lemma 2: a bivalent initial state.");
             ShowStart(bivalent);
         }
         else if (lemma.Adjacent is { } adjacent)
         {
-            Title($"{fails}: no initial world is bivalent. Two that differ in {adjacent.Differs} only:");
+            Title($"{fails}: no initial state is bivalent. Two that differ in {adjacent.Differs} only:");
             Line($"  {adjacent.OneValency}:");
             ShowStart(adjacent.One);
             Line($"  {adjacent.OtherValency}:");
@@ -116,7 +116,7 @@ internal sealed class ValencyView(IRenderer renderer)
         }
         else
         {
-            Title($"{fails}: no initial world is bivalent, and no two that differ in one process decide differently.");
+            Title($"{fails}: no initial state is bivalent, and no two that differ in one process decide differently.");
         }
     }
 
@@ -127,22 +127,22 @@ internal sealed class ValencyView(IRenderer renderer)
             return;
         }
 
-        Title($"Lemma 3: {Number(lemma.Pairs)} pairs of a bivalent world and an event e applicable there; with e last a bivalent world is "
+        Title($"Lemma 3: {Number(lemma.Pairs)} pairs of a bivalent state and an event e applicable there; with e last a bivalent state is "
             + $"reached for {Number(lemma.Found)}, for {Number(lemma.None)} there is none"
             + (lemma.Unknown > 0 ? $", {Number(lemma.Unknown)} are unknown." : "."));
         if (lemma.Example is { } example)
         {
             Line($"  The nearest where e at once {(example.IsOpen ? "might" : "would")} end bivalence, e being: {example.Event}");
-            ShowSteps(example.Story, example.From, "the world is bivalent; others first, then e:");
+            ShowSteps(example.Story, example.From, "the state is bivalent; others first, then e:");
         }
 
         if (lemma.Missing is { } missing)
         {
             Line($"  The nearest counterexample, where e is: {missing.Event}");
-            ShowSteps(missing.Story, missing.From, "the world is bivalent");
+            ShowSteps(missing.Story, missing.From, "the state is bivalent");
             if (missing.Neighbour != "")
             {
-                Line($"  Here e leads to a world that is {missing.OneValency}; after \"{missing.Neighbour}\" e leads to one that is "
+                Line($"  Here e leads to a state that is {missing.OneValency}; after \"{missing.Neighbour}\" e leads to one that is "
                     + $"{missing.OtherValency}.");
                 Line(missing.SameProcess
                     ? "  Both are steps of one process: everything depends on it, and if it stops nobody can decide (case 2)."
@@ -160,17 +160,17 @@ internal sealed class ValencyView(IRenderer renderer)
         }
 
         Title($"A fair run that never decides: {run.Story.LoopsTo} steps, then a cycle of {run.Story.Steps.Count - run.Story.LoopsTo}. The "
-            + $"worlds of the cycle: {string.Join(", ", run.Cycle.Select(one => $"{one.Count} {one.Name}"))}.");
+            + $"states of the cycle: {string.Join(", ", run.Cycle.Select(one => $"{one.Count} {one.Name}"))}.");
         ShowStart(run.Story);
         var steps = $"{run.Story}".Split('\n').SkipWhile(line => line.TrimStart().StartsWith('-') || line.StartsWith("      "));
         renderer.ShowLines(steps.Where(line => line.Length > 0));
         if (run.WayOut is { } way)
         {
-            var end = result.Open == 0 ? "a univalent world" : "a world that is univalent within the bounds";
-            Title($"Choices lead out: from {way.Worlds} of these worlds the same events with other outcomes reach {end}. "
-                + $"In all, {Number(result.ChoosingOut)} of {Number(result.Choosing)} bivalent worlds with a choice have an outcome that does so alone.");
+            var end = result.Open == 0 ? "a univalent state" : "a state that is univalent within the bounds";
+            Title($"Choices lead out: from {way.Worlds} of these states the same events with other outcomes reach {end}. "
+                + $"In all, {Number(result.ChoosingOut)} of {Number(result.Choosing)} bivalent states with a choice have an outcome that does so alone.");
             ShowSteps(way.Story, way.From, "the cycle is left:");
-            Line($"  The world is {way.Valency}.");
+            Line($"  The state is {way.Valency}.");
         }
         else if (result.Choosing == 0)
         {

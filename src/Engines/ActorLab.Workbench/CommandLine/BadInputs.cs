@@ -1,6 +1,6 @@
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Turns the exceptions with which the engines refuse a user's input into <see cref="BadInput"/>.</summary>
 internal static class BadInputs

@@ -3,10 +3,10 @@ using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What a user typed, as against the defaults that a parsed command line also has.</summary>
-internal static class GivenSwitches
+public static class GivenSwitches
 {
     private static readonly TimeSpan LongestTime = TimeSpan.FromDays(30);
 

@@ -1,7 +1,7 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Output that is a list of texts.</summary>
 internal static class RendererLines

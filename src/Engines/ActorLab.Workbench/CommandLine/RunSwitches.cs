@@ -1,13 +1,13 @@
 using System.CommandLine;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// The switches that several commands for runs have. Each is made here, so it takes the same values everywhere. Only its help and its
 /// default differ.
 /// </summary>
-internal static class RunSwitches
+public static class RunSwitches
 {
     public const int MaxRuns = 10_000_000;
 

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Text as one word of a shell's command line, for commands that users copy from what the lab prints.</summary>
-internal static partial class ShellWord
+public static partial class ShellWord
 {
     public static string Of(string text) => Plain().IsMatch(text) ? text : $"'{text.Replace("'", "'\\''", StringComparison.Ordinal)}'";
 

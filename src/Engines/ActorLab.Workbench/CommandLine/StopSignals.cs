@@ -1,9 +1,8 @@
 using System.Runtime.InteropServices;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Turns Ctrl-C, SIGTERM and the end of the terminal into a token; the process goes on until it ends by itself.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class StopSignals : IDisposable
 {
     private readonly CancellationTokenSource _stop = new();

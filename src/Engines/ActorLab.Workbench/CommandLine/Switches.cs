@@ -4,10 +4,10 @@ using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Switches whose errors are sentences.</summary>
-internal static class Switches
+public static class Switches
 {
     public static Option<int> Number(string name, string description, int otherwise, int least, int most) => new(name)
     {

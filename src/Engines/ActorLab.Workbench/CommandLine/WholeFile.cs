@@ -2,10 +2,10 @@ using System.Text;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Files that a reader finds whole or not at all.</summary>
-internal static class WholeFile
+public static class WholeFile
 {
     /// <summary>Writes beside the file and then moves, so that half a file never stands in its place.</summary>
     /// <param name="path">Where to.</param>

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Does something with each item on a thread of its own, in the order in which they come, while whoever makes them goes on.</summary>
 /// <remarks>A browser has one thread: there, each item is handled as it is added.</remarks>

@@ -1,4 +1,4 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>An order of events in which causes come before effects, else by time.</summary>
 /// <param name="count">How many events there are.</param>

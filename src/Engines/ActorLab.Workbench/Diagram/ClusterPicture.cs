@@ -1,12 +1,12 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// The traces of several nodes as one picture. Nodes number their own events and know only their own causes: a receipt is
 /// matched with its sending by sender, receiver and number, and all are put into an order that keeps causes before effects.
 /// </summary>
-internal static class ClusterPicture
+public static class ClusterPicture
 {
     /// <param name="title">A phrase.</param>
     /// <param name="lines">Each with the ring of events that it comes from: one run of one node's process.</param>

@@ -2,23 +2,23 @@ using System.CommandLine;
 using ActorLab.Console;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab diagram</c>.</summary>
-internal static class DiagramCommand
+public static class DiagramCommand
 {
     private static readonly Argument<string[]> Files = new("file")
     {
         Arity = ArgumentArity.OneOrMore,
-        Description = "A picture (--jsonl), or the trace lines of one or more nodes (pbm trace save)",
+        Description = "Events that --jsonl wrote, or the trace lines of one or more nodes (pbm trace save)",
     };
 
     public static Command Build()
     {
         var command = new Command(
             "diagram",
-            "Show a picture or traces of nodes as a space-time diagram: here, as a page, or for ShiViz. Traces of several nodes are merged.\n"
-            + "Without a switch it shows the diagram here.");
+            "Draw saved events or traces of nodes as a space-time diagram: in the terminal, as a page, or for ShiViz. Traces of several nodes are merged.\n"
+            + "Without an option it shows the diagram in the terminal.");
         command.Arguments.Add(Files);
         DiagramOutputs.AddTo(command);
         command.SetAction(Run);

@@ -4,13 +4,13 @@ using System.Text.Unicode;
 using ActorLab.Core;
 using ActorLab.Core.Figures;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// A drawing as the data of the page: columns of numbers, and each text once. The encoder writes &lt;, &gt; and &amp; as
 /// escapes, so that nothing in a text can end the script element or start a tag.
 /// </summary>
-internal sealed class DiagramData
+public sealed class DiagramData
 {
     private const int MaxText = 4_000;
 

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Core;
 using ActorLab.Core.Figures;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What a scenario's illustration adds to a diagram: figures, labels, hidden plumbing, traitors and their lies.</summary>
 internal sealed class DiagramFigures(Drawing drawing, TurnReel reel)

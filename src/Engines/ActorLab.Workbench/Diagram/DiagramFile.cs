@@ -5,13 +5,13 @@ using System.Text.Json.Serialization;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// A picture as JSON lines: a head that says what it is, then an event a line, with the names of a node's trace lines. The
 /// head counts the events, so that half a file does not pass for a whole one.
 /// </summary>
-internal static class DiagramFile
+public static class DiagramFile
 {
     public const string Format = "actorlab-picture";
     public const int Version = 1;

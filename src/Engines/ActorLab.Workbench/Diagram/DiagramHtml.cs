@@ -1,9 +1,9 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A picture as a page that fills its window: alone in a file, or in a frame of a report.</summary>
-internal static class DiagramHtml
+public static class DiagramHtml
 {
     private const string Label = "Space-time diagram";
 

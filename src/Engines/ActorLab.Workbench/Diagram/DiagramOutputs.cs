@@ -4,10 +4,10 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The switches of all commands that show a picture, and what they ask for.</summary>
-internal static class DiagramOutputs
+public static class DiagramOutputs
 {
     private const int WidthOfNoTerminal = 160;
 

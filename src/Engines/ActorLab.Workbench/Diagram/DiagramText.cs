@@ -1,7 +1,7 @@
 using System.Text;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// A picture for the terminal: a lane a column, an event a row, time downwards. The arrow of a message is in the row of

@@ -1,12 +1,12 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// What of a picture is drawn: the events that stand on lanes, and the messages between them. Sendings, notes and reports
 /// belong to the turn that made them, and are drawn as its arrows and its text.
 /// </summary>
-internal sealed class Drawing
+public sealed class Drawing
 {
     private static readonly string[] SaidTwice = ["Crash", "Restart", "PowerCut", "Pause", "Resume"];
 
@@ -194,7 +194,7 @@ internal sealed class Drawing
 /// <param name="Lane">Where it stands; -1 for what happens to no single role.</param>
 /// <param name="Peer">The lane of the other end; -1 for none.</param>
 /// <param name="Cause">The mark that led to it; -1 for a first cause.</param>
-internal sealed record Mark(PictureEvent Event, int Lane, int Peer, int Cause)
+public sealed record Mark(PictureEvent Event, int Lane, int Peer, int Cause)
 {
     /// <summary>The message that arrived, was lost or was doubled; -1 for none.</summary>
     public int Letter { get; set; } = -1;
@@ -210,13 +210,13 @@ internal sealed record Mark(PictureEvent Event, int Lane, int Peer, int Cause)
 /// <param name="Lane">The receiver's; -1 for none.</param>
 /// <param name="IsLost">Whether it was lost.</param>
 /// <param name="HasNoEffect">Whether it had no effect, so that no receipt is known.</param>
-internal sealed record Letter(int From, int To, long SentAt, string Text, int Lane, bool IsLost, bool HasNoEffect = false);
+public sealed record Letter(int From, int To, long SentAt, string Text, int Lane, bool IsLost, bool HasNoEffect = false);
 
 /// <summary>While lanes were down or paused.</summary>
-internal sealed record Spell(int From, int To, bool IsPause, int[] Lanes);
+public sealed record Spell(int From, int To, bool IsPause, int[] Lanes);
 
 /// <summary>While links were cut, from mark to mark; where they flap, by turns.</summary>
-internal sealed record CutSpell(int From, int To, Set<Link> Links, bool Flaps = false)
+public sealed record CutSpell(int From, int To, Set<Link> Links, bool Flaps = false)
 {
     /// <summary>What to tell apart by colour: the sides; where all still hear each other, 1 for those whose links are cut and -1 for the others.</summary>
     public int[] ShadesOf(IReadOnlyList<NodeId> nodes) => SidesOf(nodes) is var sides && sides.Any(side => side > 0)

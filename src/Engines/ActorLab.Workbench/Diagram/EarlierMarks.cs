@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// Moments to remember in traces of the first release, whose nodes did not mark them: they are found by the words that its roles used.

@@ -1,10 +1,10 @@
 using System.Globalization;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Events in words.</summary>
-internal static class EventText
+public static class EventText
 {
     /// <summary>What happened, without the place and the time, on one line.</summary>
     public static string Line(TraceEvent one) => SafeText.Escape(one.Kind switch

@@ -1,12 +1,12 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// A world put together from the turns of a picture, so that a claim about it can be evaluated again: to see what it reads,
 /// and what would be if somebody had done nothing.
 /// </summary>
-internal sealed record PictureWorld(
+public sealed record PictureWorld(
     Seq<Address> Addresses, Scenario? Scenario, Map<Address, object> States, Map<Address, object> FirstStates,
     Map<string, object> Observations, Set<NodeId> Down) : IWorld
 {

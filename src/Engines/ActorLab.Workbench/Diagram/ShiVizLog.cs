@@ -1,7 +1,7 @@
 using System.Text.Json;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// The log that ShiViz reads, with its parser on the first line: of each event the host and its vector clock, and what happened

@@ -2,10 +2,10 @@ using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Core.Figures;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A story of the model checker as a picture. Time is the number of the step.</summary>
-internal sealed class StoryPicture
+public sealed class StoryPicture
 {
     private readonly PictureBuilder _events = new();
     private readonly Letters _letters = new();

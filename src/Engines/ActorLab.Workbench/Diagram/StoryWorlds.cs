@@ -2,7 +2,7 @@ using ActorLab.Checking;
 using ActorLab.Checking.Kernel;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The worlds that a story goes through, and what in the last ones makes a claim false.</summary>
 internal sealed class StoryWorlds(Scenario? scenario)
@@ -66,10 +66,10 @@ internal sealed class StoryWorlds(Scenario? scenario)
             var first = before.IndexOf(true);
             return new PictureFact(
                 part.Name, "",
-                loop.TrueForAll(holds => holds) ? "true in every world that repeats"
+                loop.TrueForAll(holds => holds) ? "true in every state that repeats"
                 : loop.TrueForAll(holds => !holds)
-                    ? $"false in every world that repeats{(first >= 0 ? $", true after step {first}" : ", and before")}"
-                : "sometimes true and sometimes false in the worlds that repeat",
+                    ? $"false in every state that repeats{(first >= 0 ? $", true after step {first}" : ", and before")}"
+                : "sometimes true and sometimes false in the states that repeat",
                 Matters: !loop.TrueForAll(holds => holds));
         }));
 

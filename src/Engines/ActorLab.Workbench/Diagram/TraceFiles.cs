@@ -4,7 +4,7 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Reads what pictures are made of: a picture, or the trace lines of nodes, in one file or several.</summary>
 internal static class TraceFiles
@@ -78,8 +78,8 @@ internal static class TraceFiles
                 throw new BadInput($"There is no file {name}.");
             }
 
-            using var utf8 = new Utf8Stream(File.OpenRead(path), MostBytes);
-            return LinesOf(name, new TextWindow(utf8));
+            using var text = new StrictTextReader(File.OpenRead(path), MostBytes);
+            return LinesOf(name, new TextWindow(text));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

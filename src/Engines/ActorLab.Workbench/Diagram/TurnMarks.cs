@@ -2,13 +2,13 @@ using ActorLab.Core;
 using ActorLab.Core.Figures;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What a picture says of a turn beyond its event.</summary>
 /// <param name="Changes">What the turn did to the state.</param>
 /// <param name="Highlight">What it achieved; null for most.</param>
 /// <param name="State">The fingerprint of the state after it; 0 where none is wanted.</param>
-internal sealed record TurnMark(Seq<Difference> Changes, Highlight? Highlight, UInt128 State);
+public sealed record TurnMark(Seq<Difference> Changes, Highlight? Highlight, UInt128 State);
 
 /// <summary>
 /// The marks of all turns of a run. They are made turn by turn: a state is no longer needed once the next one of its role is compared with it, and
@@ -16,7 +16,7 @@ internal sealed record TurnMark(Seq<Difference> Changes, Highlight? Highlight, U
 /// </summary>
 /// <param name="scenario">What runs.</param>
 /// <param name="withStates">Whether fingerprints and what was there before are wanted: only JSON lines show either.</param>
-internal sealed class TurnMarks(Scenario scenario, bool withStates)
+public sealed class TurnMarks(Scenario scenario, bool withStates)
 {
     private readonly Dictionary<long, TurnMark> _marks = [];
     private readonly Dictionary<Address, CanonicalMemory> _memories = [];

@@ -1,7 +1,7 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>How users write that a clock is ahead or behind.</summary>
 internal static class ClockOffset

@@ -1,12 +1,11 @@
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Workbench;
 
 /// <summary>A fault that has happened, or the end of one.</summary>
 /// <param name="At">In microseconds, on the host's clock.</param>
 /// <param name="Action">What would do the same again.</param>
-internal sealed record DatedFault(long At, FaultAction Action)
+public sealed record DatedFault(long At, FaultAction Action)
 {
     /// <summary>When a later action ended or replaced it; null while it is in force, and for a repair.</summary>
     public long? EndedAt { get; init; }

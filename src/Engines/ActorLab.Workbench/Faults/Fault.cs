@@ -1,13 +1,13 @@
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>One entry of the <see cref="FaultTable"/>.</summary>
 /// <param name="Name">Its name in <c>--faults</c>.</param>
 /// <param name="Hosts">The hosts that can strike it. All others refuse it by name.</param>
 /// <param name="Help">What happens, for the help and the manual.</param>
-internal sealed record Fault(string Name, FaultHosts Hosts, string Help)
+public sealed record Fault(string Name, FaultHosts Hosts, string Help)
 {
     public RateKind RateKind { get; init; }
 
@@ -79,7 +79,7 @@ internal sealed record Fault(string Name, FaultHosts Hosts, string Help)
 }
 
 /// <summary>What may follow a fault's name, after an equals sign.</summary>
-internal enum RateKind
+public enum RateKind
 {
     None,
     Probability,
@@ -87,10 +87,10 @@ internal enum RateKind
 }
 
 /// <summary>A probability or a time, as the fault's <see cref="RateKind"/> says.</summary>
-internal readonly record struct FaultRate(double Probability = 0, TimeSpan Time = default);
+public readonly record struct FaultRate(double Probability = 0, TimeSpan Time = default);
 
 /// <summary>A fault of one node, the action that ends it if one does, and the range of its duration.</summary>
-internal sealed record Episode(FaultAction Begin, FaultAction? End, Wait Lasts);
+public sealed record Episode(FaultAction Begin, FaultAction? End, Wait Lasts);
 
 /// <summary>Draws what happens to a node. The random stream is the fault's own, and the usual durations are the host's.</summary>
-internal delegate Episode DrawEpisode(NodeId node, RandomStream random, FaultOptions usual);
+public delegate Episode DrawEpisode(NodeId node, RandomStream random, FaultOptions usual);

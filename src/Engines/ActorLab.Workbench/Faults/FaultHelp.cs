@@ -2,10 +2,10 @@ using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The <see cref="FaultTable"/> as text.</summary>
-internal static class FaultHelp
+public static class FaultHelp
 {
     /// <summary>A line for each fault that the hosts of one command can strike, and one with those that strike only by name.</summary>
     public static string For(FaultHosts hosts)

@@ -1,8 +1,8 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Where a fault can strike: a kind of node, in a simulation or on real processes.</summary>
 [Flags]
-internal enum FaultHosts
+public enum FaultHosts
 {
     None = 0,
     SimulatedRoles = 1,

@@ -2,16 +2,16 @@ using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A fault that was asked for. Its rate is null for the default.</summary>
-internal sealed record NamedFault(Fault Fault, FaultRate? Rate);
+public sealed record NamedFault(Fault Fault, FaultRate? Rate);
 
 /// <summary>What <c>--faults</c> asks for: <c>all</c>, <c>none</c>, or names with optional rates, separated by commas.</summary>
 /// <param name="Host">Where the faults will strike.</param>
 /// <param name="Named">In the order in which they were written.</param>
 /// <param name="NamedBeforeAll">How many of them stand before <c>all</c>; null without <c>all</c>.</param>
-internal sealed record FaultList(FaultHosts Host, IReadOnlyList<NamedFault> Named, int? NamedBeforeAll = null)
+public sealed record FaultList(FaultHosts Host, IReadOnlyList<NamedFault> Named, int? NamedBeforeAll = null)
 {
     public const string All = "all";
     public const string None = "none";
@@ -44,7 +44,7 @@ internal sealed record FaultList(FaultHosts Host, IReadOnlyList<NamedFault> Name
             var halves = part.Split('=', 2, StringSplitOptions.TrimEntries);
             var name = halves[0].Length > 0 ? halves[0] : part.Trim();
             var rate = halves.ElementAtOrDefault(1);
-            if (!names.Add(name) && !MayRepeat(name, host))
+            if (!names.Add(name))
             {
                 throw new BadInput($"--faults names {SafeText.Shorten(name, 40)} twice.");
             }
@@ -60,9 +60,7 @@ internal sealed record FaultList(FaultHosts Host, IReadOnlyList<NamedFault> Name
             }
         }
 
-        // The released lab test --app accepts none beside the faults that only applications have.
-        var others = named.Where(one => host != FaultHosts.ApplicationProcesses || one.Fault.Episode is null);
-        if (names.Contains(None) && (namedBeforeAll is not null || others.Any()))
+        if (names.Contains(None) && names.Count > 1)
         {
             throw new BadInput("--faults none cannot be combined with other faults.");
         }
@@ -147,14 +145,6 @@ internal sealed record FaultList(FaultHosts Host, IReadOnlyList<NamedFault> Name
             }
         }
     }
-
-    /// <summary>Some repeats were accepted when the commands for applications were released. The first one counts.</summary>
-    private static bool MayRepeat(string name, FaultHosts host) => host switch
-    {
-        FaultHosts.SimulatedApplication => name != None,
-        FaultHosts.ApplicationProcesses => FaultTable.Find(name) is { Hosts: FaultHosts.Apps },
-        _ => false,
-    };
 
     private static Fault Find(string name, FaultHosts host)
     {

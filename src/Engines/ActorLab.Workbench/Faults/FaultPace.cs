@@ -1,11 +1,11 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>How often faults come on a host, and how long they last. A simulated role restarts at once; a cluster takes a while.</summary>
 /// <param name="Usual">The durations, and the rates of faults that are named without one.</param>
 /// <param name="All">What the simulator's nemesis draws under <c>all</c>.</param>
-internal sealed record FaultPace(FaultOptions Usual, FaultOptions All)
+public sealed record FaultPace(FaultOptions Usual, FaultOptions All)
 {
     public static readonly FaultPace OfSimulator = new(FaultOptions.All, FaultOptions.All);
 

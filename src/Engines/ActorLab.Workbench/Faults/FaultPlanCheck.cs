@@ -2,14 +2,14 @@ using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Checks that a fault plan names only what exists, and what its host can strike. Other faults would silently do nothing.</summary>
 /// <param name="nodes">All there are.</param>
 /// <param name="whose">Whose nodes they are, for sentences.</param>
 /// <param name="find">A scenario by its name; throws <see cref="BadInput"/> for an unknown one.</param>
 /// <param name="usual">The scenarios that are meant where a rule names none.</param>
-internal sealed class FaultPlanCheck(
+public sealed class FaultPlanCheck(
     Set<NodeId> nodes, string whose, Func<string, Scenario> find, Func<IReadOnlyList<Scenario>> usual)
 {
     /// <summary>Where the plan is to be played.</summary>

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Workbench;
 
 /// <summary>The faults that a cluster has had, written down by whatever applies them or sees a node exit. Safe for any thread.</summary>
-internal sealed class FaultRecord
+public sealed class FaultRecord
 {
     private const int MaxKept = 10_000;
 

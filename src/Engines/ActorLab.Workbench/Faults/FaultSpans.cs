@@ -1,10 +1,10 @@
 using ActorLab.Core;
 using static ActorLab.Core.FaultAction;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Which actions of a schedule begin a fault, and which end it.</summary>
-internal static class FaultSpans
+public static class FaultSpans
 {
     public static bool IsRepair(FaultAction action) => action
         is Restart or RestartAll or Resume or Heal or Repair or Slow { By.Most: 0 } or Lose { Probability: 0 }

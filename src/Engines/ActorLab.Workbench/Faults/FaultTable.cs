@@ -1,15 +1,15 @@
 using ActorLab.Core;
 using ActorLab.Simulation;
 using static ActorLab.Core.FaultAction;
-using static ActorLab.Lab.FaultHosts;
+using static ActorLab.Workbench.FaultHosts;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// Every fault, once. The parser of <c>--faults</c>, the check of fault plans, storms, the help and the manual all read this table.
 /// Storms go through it in order, so moving an entry changes the storm of every seed.
 /// </summary>
-internal static class FaultTable
+public static class FaultTable
 {
     public const string ClockName = "clock";
     public const string AimedName = "aimed";
@@ -136,7 +136,8 @@ internal static class FaultTable
             ClockName, Roles | SimulatedApplication, "the nodes' clocks are wrong",
             usual => usual.ClockEvery, (faults, every) => faults with { ClockEvery = every })
             with { Owns = action => action is Clock, WhyNotElsewhere = "they share this machine's clock" },
-        new(AimedName, SimulatedApplication, "heals, kills or cuts just as the resolver decides, a member changes or a singleton starts"),
+        new(AimedName, SimulatedApplication,
+            "heals, kills or partitions just as the resolver decides, a member changes or a singleton starts"),
         .. WideFaults.All,
         .. MachineFaults.All,
         new(WideName, SimulatedApplication, "all, and also deployments and the faults of plug-ins, hosts and Redis; the default"),

@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Faults in words.</summary>
-internal static class FaultWords
+public static class FaultWords
 {
     public static string Of(FaultAction action) => action switch
     {

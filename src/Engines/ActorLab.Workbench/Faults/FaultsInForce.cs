@@ -1,9 +1,9 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>How an action changes the rules for links and journals that nodes obey, on real processes and on simulated ones.</summary>
-internal static class FaultsInForce
+public static class FaultsInForce
 {
     public const string LoseId = "plan.lose";
     public const string DuplicateId = "plan.duplicate";

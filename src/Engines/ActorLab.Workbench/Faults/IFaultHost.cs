@@ -1,6 +1,5 @@
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Workbench;
 
@@ -9,7 +8,7 @@ namespace ActorLab.Workbench;
 /// <see cref="FaultAction"/>. The host applies it, and records what then really happens, together with the exits that nobody asked for.
 /// Saved specs, <c>live plan</c> and the time line read that record, and never compare states.
 /// </summary>
-internal interface IFaultHost
+public interface IFaultHost
 {
     Set<NodeId> Ids { get; }
 
@@ -25,7 +24,7 @@ internal interface IFaultHost
 }
 
 /// <summary>Actions of one kind that take effect together.</summary>
-internal sealed class FaultRequest(params FaultAction[] actions)
+public sealed class FaultRequest(params FaultAction[] actions)
 {
     public FaultAction[] Actions => actions;
 
@@ -38,7 +37,7 @@ internal sealed class FaultRequest(params FaultAction[] actions)
 
 /// <summary>What a host has to add to the answer of a command.</summary>
 /// <param name="remark">Follows a node's name in place of the command's usual words; null if those are true.</param>
-internal sealed class Injected(string? remark = null)
+public sealed class Injected(string? remark = null)
 {
     public string? Remark => remark;
 

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Workbench;
 
 /// <summary>In the playground, a partition can name the store of the leases like a node. No other host has that store.</summary>
-internal static class LeaseLinks
+public static class LeaseLinks
 {
     public static readonly NodeId Store = new("lease");
 

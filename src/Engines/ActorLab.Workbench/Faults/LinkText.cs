@@ -1,10 +1,9 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>How users write groups and directions.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class LinkText
 {
     /// <summary>Reads <c>n1,n2|n3</c>.</summary>

@@ -1,11 +1,11 @@
 using ActorLab.Core;
 using static ActorLab.Core.FaultAction;
-using static ActorLab.Lab.FaultHosts;
+using static ActorLab.Workbench.FaultHosts;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The part of the <see cref="FaultTable"/> that strikes simulated connections and disks, and the private Redis.</summary>
-internal static class MachineFaults
+public static class MachineFaults
 {
     public const string ResetName = "reset";
     public const string NeedsOwnRedis = "needs the lab's own Redis: add --redis, or call Redis() in the description.";
@@ -19,7 +19,7 @@ internal static class MachineFaults
             Episode = (node, _, _) => new(
                 new HostFault(HostTrouble.Resets, node), new HostFault(HostTrouble.Resets, node, IsOver: true), Wait.Millis(500, 2_000)),
         },
-        OfHost("vanish", "a node's host goes without a word, and leaves its connections half open", HostTrouble.Vanishes),
+        OfHost("vanish", "a node's host disappears, and leaves its connections half open", HostTrouble.Vanishes),
         OfHost("power.loss", "the same, and its files lose what was not synced", HostTrouble.LosesPower),
         new("redis", SimulatedApplication, "all of the next three, which need the lab's Redis")
         {

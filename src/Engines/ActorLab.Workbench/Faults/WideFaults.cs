@@ -1,8 +1,8 @@
 using ActorLab.Core;
 using static ActorLab.Core.FaultAction;
-using static ActorLab.Lab.FaultHosts;
+using static ActorLab.Workbench.FaultHosts;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The part of the <see cref="FaultTable"/> that <c>wide</c> has and <c>all</c> lacks.</summary>
 internal static class WideFaults
@@ -35,7 +35,7 @@ internal static class WideFaults
             Owns = action => action is Deploy,
         },
         Deployment("leave", "a node stops for good", DeployStep.Leave),
-        Deployment("lasting", "a node is killed, and not even the healing brings it back", DeployStep.Lose),
+        Deployment("lasting", "a node is killed, and stays down after the faults end", DeployStep.Lose),
         Deployment("forming", "the nodes start in any order, and one is cut off, paused or killed meanwhile", DeployStep.Form) with
         {
             RateKind = RateKind.None,

@@ -2,7 +2,7 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A verdict on the history of a run, with what a report needs besides.</summary>
 /// <param name="Verdict">Its indexes fit both the history that was given and <paramref name="History"/>.</param>
@@ -13,7 +13,7 @@ namespace ActorLab.Lab;
 /// What follows <c>lab judge</c> to judge it again, such as <c>set --strict yes</c>; null if its commands have no file format.
 /// </param>
 /// <param name="Picture">The operations around the failure, or the cycle. Empty unless the history is broken.</param>
-internal sealed record Examined(HistoryVerdict Verdict, History History, string? Words, ReportPart Picture)
+public sealed record Examined(HistoryVerdict Verdict, History History, string? Words, ReportPart Picture)
 {
     /// <exception cref="UnjudgeableHistory">A value does not have the shape that its function needs.</exception>
     public static Examined By(PlainJudge judge, History history, PlainOptions? options = null)

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A history stays in memory until the process ends, so collecting garbage while it is read only copies it around.</summary>
 internal static partial class FirstCollection

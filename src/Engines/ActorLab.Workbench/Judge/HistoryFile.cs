@@ -2,10 +2,9 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Histories in files: docs/reference/judge-linearizability.md has the formats.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class HistoryFile
 {
     /// <summary>The models whose operations have a file format. The store's is made only on demand, because it starts the serializer.</summary>
@@ -28,7 +27,7 @@ public static class HistoryFile
 
     /// <summary>A model by its name. A register may have an initial value.</summary>
     /// <exception cref="BadInput">There is no such model, or it takes no initial value.</exception>
-    internal static HistoryModel ModelNamed(string name, string initial = "nil") => Models.FirstOrDefault(model => model.Name == name) switch
+    public static HistoryModel ModelNamed(string name, string initial = "nil") => Models.FirstOrDefault(model => model.Name == name) switch
     {
         null => throw new BadInput(Suggest.Unknown("model", name, Models.Select(model => model.Name))),
         var model when initial == "nil" => model,
@@ -57,7 +56,7 @@ public static class HistoryFile
     /// <param name="model">The name of the model that says what its functions mean.</param>
     /// <param name="format">jepsen, edn, json, or auto.</param>
     /// <param name="keyed">Whether keys are beside the values; auto finds out where there are registers.</param>
-    internal static FileHistory LoadWithLines(string path, string model, string format = "auto", string keyed = KeyedValues.Auto)
+    public static FileHistory LoadWithLines(string path, string model, string format = "auto", string keyed = KeyedValues.Auto)
     {
         var known = ModelNamed(model);
         IWords words = known is KvStoreModel ? new StoreWords() : new ObjectWords(known);
@@ -90,17 +89,17 @@ public static class HistoryFile
         var name = SafeText.Shorten(path, 200);
         return JudgeChoice.For(HistoryText.Read(text, format, areTransactions: true)) switch
         {
-            (null, "") => throw new BadInput($"{name} has no operations that any judge knows; docs/reference/judge-linearizability.md has the formats."),
+            (null, "") => throw new BadInput($"{name} has no operations that any checker knows; docs/reference/judge-linearizability.md has the formats."),
             (null, var functions) => throw new BadInput(
-                $"The operations of {name} ({functions}) do not tell which judge fits: name one, as in lab judge set FILE."),
+                $"The operations of {name} ({functions}) do not tell which checker fits: name one, as in lab judge set FILE."),
             var (choice, _) when IsPipe(path) =>
-                throw new BadInput($"A pipe can be read only once, so name its judge: lab judge {choice.Judge} FILE."),
+                throw new BadInput($"A pipe can be read only once, so name its checker: lab judge {choice.Judge} FILE."),
             var (choice, _) => choice,
         };
     }));
 
     /// <exception cref="BadInput">The file is missing or damaged.</exception>
-    internal static FileHistory LoadPlain(string path, PlainJudge judge, string format = "auto", string keyed = KeyedValues.Auto) =>
+    public static FileHistory LoadPlain(string path, PlainJudge judge, string format = "auto", string keyed = KeyedValues.Auto) =>
         BadInputs.FromFormat(() => Histories.Load(path, new PlainWords(), judge.MayBeKeyed, format, keyed));
 
     /// <exception cref="BadInput">The file is missing or damaged.</exception>

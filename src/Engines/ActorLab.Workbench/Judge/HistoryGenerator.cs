@@ -3,10 +3,10 @@ using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What a generated history is like.</summary>
-internal sealed record HistoryShape(string Model)
+public sealed record HistoryShape(string Model)
 {
     public int Operations { get; init; } = 100;
 
@@ -33,7 +33,7 @@ internal sealed record HistoryShape(string Model)
 /// Histories recorded from a real object, and therefore linearizable: each operation takes effect at one moment between
 /// its invocation and its return; one of unknown outcome at any moment after its invocation, or never.
 /// </summary>
-internal sealed class HistoryGenerator
+public sealed class HistoryGenerator
 {
     private readonly HistoryShape _shape;
     private readonly RandomStream _random;

@@ -1,10 +1,10 @@
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Turns the <see cref="HistoryGuarantee"/> of a scenario into properties for simulator, checker and recorded runs.</summary>
-internal abstract class HistoryJudge(string name, string claim)
+public abstract class HistoryJudge(string name, string claim)
 {
     /// <summary>A run whose history takes longer is not judged. A few hundred operations take milliseconds.</summary>
     protected static readonly TimeSpan TimePerRun = TimeSpan.FromSeconds(20);

@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Where the bars of a history stand on its page.</summary>
 internal sealed class HistoryLanes

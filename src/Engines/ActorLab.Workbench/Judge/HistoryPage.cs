@@ -1,10 +1,11 @@
+using ActorLab.Checking;
 using ActorLab.Core;
-using static ActorLab.Lab.ReportPart;
+using static ActorLab.Workbench.ReportPart;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A verdict on linearizability as lanes, with numbers for the order that was found and red for what cannot be placed.</summary>
-internal static class HistoryPage
+public static class HistoryPage
 {
     /// <summary>A browser is slow with more bars than this. Of a longer history the part around the fault is drawn.</summary>
     private const int MaxBars = 4_000;
@@ -56,7 +57,7 @@ internal static class HistoryPage
         var lanes = LanesDrawing.Of(judged.Operations, bars, culprit?.Broken?.Operation);
         if (culprit?.Broken is not { } broken)
         {
-            var order = judged.Verdict == RunVerdict.Holds
+            var order = judged.Verdict == VerdictKind.Holds
                 ? Paragraph("The numbers give an order, per key, that explains every reply.")
                 : Empty;
             return Join(order, lanes, LanesDrawing.Legend(Place));

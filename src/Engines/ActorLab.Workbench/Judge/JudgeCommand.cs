@@ -7,15 +7,15 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab judge</c>, and what the commands of its judges share.</summary>
-internal static class JudgeCommand
+public static class JudgeCommand
 {
     public static readonly Argument<string> Path = new("file") { Description = "A history: what Jepsen writes, EDN, or JSON" };
     public static readonly Option<string> Format = Switches.Choice("--format", "The file's format", "auto", HistoryText.Formats);
     public static readonly Option<string> Keyed = Switches.Choice(
-        "--keyed", "Whether values are [key value], of many objects; auto: if all are pairs", KeyedValues.Auto, KeyedValues.Auto,
+        "--keyed", "Whether values are [key value], of many objects (auto means if all are pairs)", KeyedValues.Auto, KeyedValues.Auto,
         KeyedValues.Yes, KeyedValues.No);
 
     public static readonly Option<string> TimeLimit = Switches.Text(
@@ -28,7 +28,7 @@ internal static class JudgeCommand
         // The file, and the switches of a judge that is not known yet.
         var words = new Argument<string[]>("file") { Arity = ArgumentArity.ZeroOrMore, Hidden = true };
         var command = new Command(
-            "judge", "Check recorded histories.\nlab judge FILE picks a checker from the operations, and takes its switches.")
+            "judge", "Check recorded histories.\nlab judge FILE picks a checker from the operations, and takes its options.")
         {
             words, Format, Html, Json,
         };
@@ -96,12 +96,12 @@ internal static class JudgeCommand
         var names = command.Subcommands.Select(judge => judge.Name).ToList();
         if (words is not [var path, .. var rest] || (path.StartsWith('-') && !File.Exists(path)))
         {
-            throw new BadInput($"lab judge needs a file, or the name of a judge and then a file: {string.Join(", ", names)}.");
+            throw new BadInput($"lab judge needs a file, or the name of a checker and then a file: {string.Join(", ", names)}.");
         }
 
         if (!System.IO.Path.Exists(path) && path.All(letter => char.IsAsciiLetter(letter) || letter == '-'))
         {
-            throw new BadInput(Suggest.Unknown("judge or file", path, names));
+            throw new BadInput(Suggest.Unknown("checker or file", path, names));
         }
 
         var choice = HistoryFile.ChoiceFor(path, parsed.GetRequiredValue(Format));
@@ -132,7 +132,7 @@ internal static class JudgeCommand
         if (judge.Parent is CommandResult parent
             && parent.Children.Any(child => child is ArgumentResult { Tokens.Count: > 0 } or OptionResult { Implicit: false }))
         {
-            judge.AddError($"The name of the judge comes first: lab judge {judge.Command.Name} FILE, and then the switches.");
+            judge.AddError($"The name of the checker comes first: lab judge {judge.Command.Name} FILE, and then the switches.");
         }
     }
 }

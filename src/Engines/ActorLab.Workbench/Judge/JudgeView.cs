@@ -4,7 +4,7 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A judgement as people and programs read it.</summary>
 internal sealed class JudgeView(IRenderer renderer)
@@ -15,7 +15,7 @@ internal sealed class JudgeView(IRenderer renderer)
     public void Show(Judgement judged)
     {
         var result = judged.Result;
-        Line(new Cell(judged.Verdict == RunVerdict.Undecided ? "not decided" : WordOf(result.Verdict), judged.Verdict.ToTone()));
+        Line(new Cell(judged.Verdict == VerdictKind.Undecided ? "not decided" : WordOf(result.Verdict), judged.Verdict.ToTone()));
         if (result.Reason is { } reason)
         {
             Line(reason);
@@ -42,7 +42,7 @@ internal sealed class JudgeView(IRenderer renderer)
             {
                 Judge = JudgeChoice.Linearizable,
                 Model = model.Name,
-                Verdict = WordOf(result.Verdict), // released with these words, and not the usual three
+                Verdict = result.Verdict.ToWord(),
                 result.Reason,
                 judged.Remarks,
                 Operations = judged.Operations.Count,
@@ -62,10 +62,10 @@ internal sealed class JudgeView(IRenderer renderer)
             OutputJson.Options));
     }
 
-    public static string WordOf(LinearizabilityVerdict verdict) => verdict switch
+    public static string WordOf(VerdictKind verdict) => verdict switch
     {
-        LinearizabilityVerdict.Linearizable => "linearizable",
-        LinearizabilityVerdict.NotLinearizable => "not linearizable",
+        VerdictKind.Holds => "linearizable",
+        VerdictKind.Violated => "not linearizable",
         _ => "unknown",
     };
 

@@ -1,14 +1,14 @@
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A history with its verdict: what there is to be shown.</summary>
 /// <param name="File">The history, and where it is in its file.</param>
 /// <param name="Model">What it was held against.</param>
 /// <param name="Result">The verdict.</param>
 /// <param name="Command">The command line that judges it again.</param>
-internal sealed record Judgement(FileHistory File, HistoryModel Model, LinearizabilityResult Result, string Command)
+public sealed record Judgement(FileHistory File, HistoryModel Model, LinearizabilityResult Result, string Command)
 {
     private const int MaxLetters = 200;
 
@@ -29,12 +29,12 @@ internal sealed record Judgement(FileHistory File, HistoryModel Model, Lineariza
         get
         {
             var unjudged = CountOf(Outcome.Ok) - Result.Judged;
-            return $"{Counted.Of(Result.Judged, "answer")} judged, {(unjudged > 0 ? $"{unjudged:N0} not judged, " : "")}"
+            return $"{Counted.Of(Result.Judged, "answer")} checked, {(unjudged > 0 ? $"{unjudged:N0} not checked, " : "")}"
                 + $"{CountOf(Outcome.Failed):N0} failed, {CountOf(Outcome.Unknown):N0} unknown";
         }
     }
 
-    public RunVerdict Verdict => Result.Verdict.ToVerdict();
+    public VerdictKind Verdict => Result.Verdict;
 
     /// <summary>The impossible answer, or how much was judged, or why nothing was decided.</summary>
     public string Sentence => Result.Culprit?.Broken is { Operation: var place }
@@ -86,7 +86,7 @@ internal sealed record Judgement(FileHistory File, HistoryModel Model, Lineariza
         foreach (var operation in history.Operations.Span)
         {
             // The search leaves out failed operations, and stops at a violation.
-            if (result.Verdict == LinearizabilityVerdict.NotLinearizable || operation.Outcome == Outcome.Failed)
+            if (result.Verdict == VerdictKind.Violated || operation.Outcome == Outcome.Failed)
             {
                 names.Add(model.ObjectOf(operation));
             }

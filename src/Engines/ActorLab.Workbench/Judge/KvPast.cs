@@ -1,7 +1,7 @@
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// Shortens a linearizable history of the key-value store. At a moment when no operation on a key is under way, and a put or a get

@@ -2,7 +2,7 @@ using ActorLab.Algorithms.KeyValue;
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// The lab's own key-value store: the specification is the state machine that its servers run. All commands but scans
@@ -10,7 +10,7 @@ namespace ActorLab.Lab;
 /// </summary>
 public sealed class KvStoreModel : StateMachineModel<KvState, KvCommand, KvReply>
 {
-    internal const string ModelName = ObjectWords.StoreModel;
+    public const string ModelName = ObjectWords.StoreModel;
     internal const string ModelSummary = "get, put, append, delete, cas and scan of the lab's own store; no key exists at the start";
 
     public static readonly KvStoreModel Instance = new();

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
 using ActorLab.Core;
-using static ActorLab.Lab.ReportPart;
+using static ActorLab.Workbench.ReportPart;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>How one operation is drawn.</summary>
 /// <param name="Label">The words on its bar.</param>

@@ -3,13 +3,13 @@ using ActorLab.Algorithms.KeyValue;
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Judges the runs of a replicated state machine.</summary>
 /// <param name="model">The state machine.</param>
 /// <param name="commands">The type of its commands. Other operations, such as changes of membership, are left out.</param>
 /// <param name="translate">See <see cref="HistoryGuarantee.Linearizable.Translate"/>.</param>
-internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Func<HistoryOperation, HistoryOperation>? translate = null) : HistoryJudge(
+public sealed class LinearizabilityJudge(HistoryModel model, Type commands, Func<HistoryOperation, HistoryOperation>? translate = null) : HistoryJudge(
     Mutant.Linearizability, "Every operation of a client takes effect at one moment between its invocation and its completion.")
 {
     /// <summary>The key-value store has a model of its own, which judges key by key.</summary>
@@ -27,7 +27,7 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
         var places = Enumerable.Range(0, all.Count).Where(i => commands.IsInstanceOfType(all[i].Command)).ToList();
         var judged = JudgementOf(places.Select(i => all[i]), limits);
         var verdict = new HistoryVerdict(
-            JudgeChoice.Linearizable, judged.Result.Verdict.ToStanding(), judged.Sentence, judged.Result.Judged)
+            JudgeChoice.Linearizable, judged.Result.Verdict, judged.Sentence, judged.Result.Judged)
         {
             Figures = new Dictionary<string, double> { ["keys"] = judged.Objects, ["configurations"] = judged.Result.Configurations },
             Remarks = [.. judged.Remarks],
@@ -66,7 +66,7 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
         };
 
         HistoryJudgement JudgeKept(History history) => isShortened && history.Operations.Any(HasRevisions)
-            ? new(null, "An answer to an etcd client counts all earlier writes, and the judge has forgotten the older ones.")
+            ? new(null, "An answer to an etcd client counts all earlier writes, and the checker has forgotten the older ones.")
             : Judge(history, new() { TimeLimit = timePerSearch, MemoryBytes = 64 << 20 });
 
         IEnumerable<HistoryOperation> Shorten(IReadOnlyList<HistoryOperation> history, long before)
@@ -91,7 +91,7 @@ internal sealed class LinearizabilityJudge(HistoryModel model, Type commands, Fu
         var result = LinearizabilityChecker.Check(history, model, limits);
         if (result.Culprit is not { Broken: { } broken } culprit)
         {
-            return new HistoryJudgement(null, result.Verdict == LinearizabilityVerdict.Linearizable || result.LacksEvidence ? null : result.Reason ?? "The judge did not finish.")
+            return new HistoryJudgement(null, result.Verdict == VerdictKind.Holds || result.LacksEvidence ? null : result.Reason ?? "The checker did not finish.")
             {
                 Judged = history.Operations.Count(one => one.Outcome == Outcome.Ok && !MayBeStale(one.Command)),
             };

@@ -2,10 +2,10 @@ using System.CommandLine;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
-using static ActorLab.Lab.JudgeCommand;
+using static ActorLab.Workbench.JudgeCommand;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab judge linearizable</c>.</summary>
 internal static class LinearizableCommand
@@ -66,7 +66,7 @@ internal static class LinearizableCommand
         var again = LinearizabilityChecker.Check(
             new History([.. history.Operations.Where(operation => model.ObjectOf(operation) == culprit.Object)]),
             HistoryFile.ModelNamed(modelName, found), new LinearizabilityOptions { TimeLimit = TimeSpan.FromSeconds(1) });
-        return again.Verdict == LinearizabilityVerdict.Linearizable ? JudgeCommand.InitialHint(found) : null;
+        return again.Verdict == VerdictKind.Holds ? JudgeCommand.InitialHint(found) : null;
     }
 
     private static int Run(ParseResult parsed)

@@ -1,7 +1,7 @@
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Checking;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A real object, which generated histories are recorded from.</summary>
 internal abstract class LiveObject

@@ -7,7 +7,7 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab judge set</c>, and the commands of the other <see cref="PlainJudges"/>.</summary>
 internal static class PlainCommand
@@ -20,8 +20,8 @@ internal static class PlainCommand
     {
         var strict = judge.Name switch
         {
-            "set" => Strict("Whether a stale read breaks it; auto: no"),
-            "counter" => Strict("Whether every read must be fresh; auto: unless some reads are marked final"),
+            "set" => Strict("Whether a stale read breaks it (auto means no)"),
+            "counter" => Strict("Whether every read must be fresh (auto means unless some reads are marked final)"),
             "queue" => Strict("Whether a doubled or reordered element breaks it; auto: no"),
             "echo" => Strict("Whether a request without an answer breaks it; auto: yes"),
             _ => null,
@@ -94,25 +94,25 @@ internal static class PlainCommand
             System.Console.Out.WriteLine(JsonOf(file, verdict, elapsed));
         }
 
-        return verdict.Standing.ToVerdict().ToExitCode();
+        return verdict.Kind.ToExitCode();
     }
 
     private static IEnumerable<Cell> LinesOf(FileHistory file, HistoryVerdict verdict, TimeSpan elapsed) =>
     [
-        new Cell($"{verdict.Judge}: {verdict.Standing.ToVerdict().ToWord()}", verdict.Standing.ToVerdict().ToTone()),
+        new Cell($"{verdict.Judge}: {verdict.Kind.ToWord()}", verdict.Kind.ToTone()),
         verdict.Sentence,
         .. verdict.Proof.Select(i => new Cell($"  {PlainPage.Describe(file, i)}", i == verdict.Proof.Last ? Tone.Bad : default)),
         .. verdict.Remarks.Select(remark => Cell.Warn(remark)),
         string.Join(", ", verdict.Figures.Select(figure => $"{figure.Key} {PlainPage.TextOf(figure.Value)}")),
         $"{PlainPage.Totals(file.History, verdict)}; read in {file.Reading.TotalMilliseconds:N0} ms, "
-            + $"judged in {elapsed.TotalMilliseconds:N0} ms",
+            + $"checked in {elapsed.TotalMilliseconds:N0} ms",
     ];
 
     private static string JsonOf(FileHistory file, HistoryVerdict verdict, TimeSpan elapsed) => JsonSerializer.Serialize(
         new
         {
             verdict.Judge,
-            Verdict = verdict.Standing.ToVerdict(),
+            Verdict = verdict.Kind,
             verdict.Sentence,
             Proof = verdict.Proof.Select(i => PlainPage.Describe(file, i)),
             verdict.Figures,
@@ -121,7 +121,7 @@ internal static class PlainCommand
             verdict.Judged,
             Seconds = elapsed.TotalSeconds,
             SecondsOfReading = file.Reading.TotalSeconds,
-            Exit = verdict.Standing.ToVerdict().ToExitCode(),
+            Exit = verdict.Kind.ToExitCode(),
         },
         OutputJson.Options);
 

@@ -1,14 +1,14 @@
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// Histories for the <see cref="PlainJudges"/>, recorded from a correct object: ten clients on three nodes, whose operations overlap. Some
 /// writes
 /// fail, and some have an unknown outcome and take effect or not. The final reads come last.
 /// </summary>
-internal sealed class PlainGenerator
+public sealed class PlainGenerator
 {
     private const int Clients = 10;
     private const int Nodes = 3;
@@ -39,7 +39,7 @@ internal sealed class PlainGenerator
             "log" => generator.Log(),
             "echo" => (_ => Echo($"echo {generator._next++}"), []),
             "convergence" or "sessions" => generator.Registers(),
-            _ => throw new ArgumentException($"There is no generator for the judge {judge}."),
+            _ => throw new ArgumentException($"There is no generator for the checker {judge}."),
         };
         generator.Run(
             [.. Enumerable.Range(0, Clients).Select(client => generator.Client(client, Endless(client), operations - finals.Length))]);

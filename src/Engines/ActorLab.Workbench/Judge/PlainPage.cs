@@ -1,12 +1,12 @@
 using System.Globalization;
 using ActorLab.Checking;
 using ActorLab.Core;
-using static ActorLab.Lab.ReportPart;
+using static ActorLab.Workbench.ReportPart;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The verdict of a <see cref="PlainJudge"/>: its figures, and the operations that prove a failure.</summary>
-internal static class PlainPage
+public static class PlainPage
 {
     private const int Neighbours = 5;
     private const int MaxLetters = 24;
@@ -15,7 +15,7 @@ internal static class PlainPage
     public static ReportPage Of(PlainJudge judge, FileHistory file, HistoryVerdict verdict, string fileName) => new(
         $"{judge.Name}: {fileName}",
         verdict.Proof.IsEmpty ? Empty : Section("The operations that prove it", Proof(file, verdict)),
-        Section("What was judged", Paragraph(judge.Claim), Paragraph($"{Totals(file.History, verdict)}."), Figures(verdict)))
+        Section("What was checked", Paragraph(judge.Claim), Paragraph($"{Totals(file.History, verdict)}."), Figures(verdict)))
     {
         Banner = Banner.Of(verdict) with { Sentences = [verdict.Sentence, .. verdict.Remarks] },
     };
@@ -65,7 +65,7 @@ internal static class PlainPage
 
     /// <summary>Such as <c>9 operations, 5 answers judged, 1 failed, 2 unknown</c>.</summary>
     public static string Totals(History history, HistoryVerdict verdict) =>
-        $"{Counted.Of(history.Operations.Count, "operation")}, {Counted.Of(verdict.Judged, "answer")} judged, "
+        $"{Counted.Of(history.Operations.Count, "operation")}, {Counted.Of(verdict.Judged, "answer")} checked, "
         + $"{history.Operations.Count(one => one.Outcome == Outcome.Failed):N0} failed, "
         + $"{history.Operations.Count(one => one.Outcome == Outcome.Unknown):N0} unknown";
 

@@ -1,9 +1,10 @@
+using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What a finding rests on.</summary>
-internal enum Basis
+public enum Basis
 {
     /// <summary>The clients' history.</summary>
     Clients,
@@ -19,14 +20,14 @@ internal enum Basis
 }
 
 /// <summary>Judges the clients' history. A search that is stopped is undecided.</summary>
-internal delegate RunFinding JudgeOfRun(History history, CancellationToken stopped);
+public delegate RunFinding JudgeOfRun(History history, CancellationToken stopped);
 
 /// <summary>What one judge says of a run.</summary>
 /// <param name="Name">The judge or the property.</param>
 /// <param name="Basis">What it read.</param>
 /// <param name="Verdict">What it found.</param>
 /// <param name="Sentence">What was impossible, how much it judged, or why it could not.</param>
-internal sealed record RunFinding(string Name, Basis Basis, RunVerdict Verdict, string Sentence)
+public sealed record RunFinding(string Name, Basis Basis, VerdictKind Verdict, string Sentence)
 {
     /// <summary>When it broke, in microseconds; null if it did not, or not at one moment.</summary>
     public long? At { get; init; }
@@ -37,6 +38,9 @@ internal sealed record RunFinding(string Name, Basis Basis, RunVerdict Verdict, 
     /// <summary>Of a node that has not recovered: an operation that it failed. It need not be in the history.</summary>
     public HistoryOperation? Example { get; init; }
 
+    /// <summary>The key of the workload that it is about; null if it is about none, or several.</summary>
+    public string? Key { get; init; }
+
     /// <summary>The entity or singleton that it is about; null for any other finding.</summary>
     public string? Actor { get; init; }
 
@@ -46,7 +50,7 @@ internal sealed record RunFinding(string Name, Basis Basis, RunVerdict Verdict, 
     /// <param name="name">For people, such as <c>Linearizability</c>.</param>
     /// <param name="examined">What a judge of the history found.</param>
     public static RunFinding Of(string name, Examined examined) => new(
-        name, Basis.Clients, examined.Verdict.Standing.ToVerdict(), examined.Verdict.Sentence)
+        name, Basis.Clients, examined.Verdict.Kind, examined.Verdict.Sentence)
     {
         At = examined.Verdict.At,
         Evidence = examined,

@@ -4,7 +4,7 @@ using ActorLab.Algorithms.KeyValue;
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The lab's own store, both ways: its replies say more than those of a textbook.</summary>
 internal sealed class StoreWords : IWords

@@ -1,9 +1,9 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The lessons on Akka.Cluster, which run on the built-in application.</summary>
-internal static class AkkaCourse
+public static class AkkaCourse
 {
     /// <summary>The first word of their <c>run:</c>. The others are settings.</summary>
     public const string Name = "akka";

@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The lessons of a program: those of its algorithms, those on the textbook's models, and those on Akka.NET.</summary>
-internal sealed class Course(AlgorithmSet algorithms)
+public sealed class Course(AlgorithmSet algorithms)
 {
     /// <summary>In the order of their numbers. A lesson with a mistake is missing here; <see cref="Find"/> names the mistake.</summary>
     public IReadOnlyList<LessonPlan> All => field ??=
@@ -60,7 +60,7 @@ internal sealed class Course(AlgorithmSet algorithms)
     {
         output.Table(
             ["lesson", "title", Column.Right("steps"), Column.Right("nodes")],
-            All.Select(plan => new Cell[] { Cell.Strong(plan.Name), plan.Title, plan.Steps.Count, NodesOf(plan) }));
+            All.Select(plan => new Cell[] { Cell.Strong(algorithms.FullName(plan.Name)), plan.Title, plan.Steps.Count, NodesOf(plan) }));
         foreach (var name in Lessons.Select(lesson => lesson.Name).Except(All.Select(plan => plan.Name)))
         {
             output.Line($"The lesson {name} cannot be read: lab learn {name} says why.", Tone.Warn);

@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Where the commands of a lesson run: in a lab of real processes, or in the playground.</summary>
-internal interface ILessonHost
+public interface ILessonHost
 {
     /// <summary>The console commands that it knows.</summary>
     PaletteSet Palettes { get; }

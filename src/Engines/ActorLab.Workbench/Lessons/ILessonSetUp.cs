@@ -1,9 +1,9 @@
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What a lesson needs to know of the lab in which it runs.</summary>
-internal interface ILessonSetUp
+public interface ILessonSetUp
 {
     /// <exception cref="BadInput">The lesson has a command, a scenario, a model or a node that its lab does not know.</exception>
     void RequireKnown(LessonPlan plan, PaletteSet palettes);

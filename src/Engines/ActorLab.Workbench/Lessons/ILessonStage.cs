@@ -1,7 +1,7 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The pictures of the runs that a lesson makes in this process.</summary>
-internal interface ILessonStage
+public interface ILessonStage
 {
     /// <summary>Commands add to it as they run.</summary>
     Reel Reel { get; }

@@ -1,12 +1,12 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// The commands of the program <c>lab</c> that a lesson may run. A lesson can come from anybody, so they name no files, and they run in a
 /// process of their own in an empty folder. No shell reads them.
 /// </summary>
-internal static class LabSubcommands
+public static class LabSubcommands
 {
     private const string Program = "lab";
     private const int MaxLines = 5000;
@@ -18,7 +18,7 @@ internal static class LabSubcommands
         "--all", "--any", "--by", "--case", "--clients", "--confirmations", "--crashes", "--drops", "--duplicates", "--duplicating",
         "--example", "--faults", "--fifo", "--gamma", "--help", "--last-delivered", "--level", "--links", "--list", "--lossy",
         "--max-depth", "--max-states", "--no-ops-stay", "--nodes", "--one-copy", "--property", "--quiet", "--races", "--rate",
-        "--replicas", "--runs", "--samples", "--seconds", "--seed", "--seeds", "--set", "--share", "--shares", "--strategy",
+        "--replicas", "--runs", "--samples", "--seconds", "--seed", "--set", "--share", "--shares", "--strategy",
         "--symmetry", "--time", "--valency",
     ];
 

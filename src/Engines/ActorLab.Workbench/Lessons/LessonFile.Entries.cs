@@ -2,10 +2,10 @@ using System.Text.RegularExpressions;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 // The lines of a lesson as keys and values, and refusals that name a line.
-internal sealed partial class LessonFile
+public sealed partial class LessonFile
 {
     /// <summary>An indented line continues the one before.</summary>
     private List<Entry> Entries(string text)

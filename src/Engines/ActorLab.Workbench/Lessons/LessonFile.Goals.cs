@@ -1,9 +1,9 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 // The keys of a step's goal.
-internal sealed partial class LessonFile
+public sealed partial class LessonFile
 {
     private const int MaxButtons = 8;
 

@@ -2,10 +2,10 @@ using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Reads the text of a lesson: lines of <c>key: value</c>, first those of the whole lesson and then its steps.</summary>
-internal sealed partial class LessonFile
+public sealed partial class LessonFile
 {
     public const int MaxBytes = 64 * 1024;
     private const int MaxSteps = 120;

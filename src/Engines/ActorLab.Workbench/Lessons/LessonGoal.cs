@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 // A step with a goal has three runs of commands: those that set the stage, one solution, and the checks. The lesson halts after the first
 // run, and the reader makes moves until the checks come true. To show the solution, it simply runs the rest, as in any other step.
@@ -9,7 +9,7 @@ namespace ActorLab.Lab;
 /// <param name="Text">One short sentence.</param>
 /// <param name="SetUpCount">How many of the step's commands run before the reader's turn.</param>
 /// <param name="CheckCount">How many of its last commands say whether the goal is reached.</param>
-internal sealed record LessonGoal(string Text, int SetUpCount, int CheckCount)
+public sealed record LessonGoal(string Text, int SetUpCount, int CheckCount)
 {
     /// <summary>The move that only lets time pass.</summary>
     public const string Wait = "wait";
@@ -59,14 +59,14 @@ internal sealed record LessonGoal(string Text, int SetUpCount, int CheckCount)
 }
 
 /// <summary>A line that the reader's moves must print: one that matches the pattern, and not its exception.</summary>
-internal sealed record AwaitedLine(string Pattern, string? Unless = null)
+public sealed record AwaitedLine(string Pattern, string? Unless = null)
 {
     public bool Matches(string line, Map<string, string> values) =>
         LinePattern.Match(Pattern, line, values) is not null && (Unless is null || LinePattern.Match(Unless, line, values) is null);
 }
 
 /// <summary>A move that the reader is offered by name.</summary>
-internal sealed record GoalButton(string Label, string Line)
+public sealed record GoalButton(string Label, string Line)
 {
     public int LineNumber { get; init; }
 }
@@ -74,17 +74,17 @@ internal sealed record GoalButton(string Label, string Line)
 /// <param name="Line">A command, or <see cref="LessonGoal.Wait"/>.</param>
 /// <param name="Awaited">What is left of <see cref="LessonGoal.Got"/> after it.</param>
 /// <param name="Undo">Null on real nodes.</param>
-internal sealed record GoalMove(string Line, Seq<Seq<AwaitedLine>> Awaited, Action? Undo);
+public sealed record GoalMove(string Line, Seq<Seq<AwaitedLine>> Awaited, Action? Undo);
 
 /// <summary>What is known about the way from here to a goal.</summary>
 /// <param name="Next">A move that leads there; null if none is known.</param>
 /// <param name="DeadEnd">A sentence, only if it is certain that no move does.</param>
-internal sealed record GoalOutlook(string? Next, string? DeadEnd = null);
+public sealed record GoalOutlook(string? Next, string? DeadEnd = null);
 
 /// <summary>A reader's moves towards a goal.</summary>
 /// <param name="Values">Those of the lesson's names before the first move.</param>
 /// <param name="Restart">Takes all moves back; null on real nodes.</param>
-internal sealed record GoalAttempt(Map<string, string> Values, Action? Restart)
+public sealed record GoalAttempt(Map<string, string> Values, Action? Restart)
 {
     public Seq<GoalMove> Moves { get; init; }
 

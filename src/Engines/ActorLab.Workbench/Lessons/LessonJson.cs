@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A lesson as data for the live page and the playground.</summary>
-internal static class LessonJson
+public static class LessonJson
 {
     /// <param name="state">How far the student has come.</param>
     /// <param name="next">The name of the lesson that follows in the course; null if none does.</param>

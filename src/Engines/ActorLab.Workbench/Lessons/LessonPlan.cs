@@ -1,13 +1,13 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A lesson as its file describes it.</summary>
 /// <param name="Name">What users call it.</param>
 /// <param name="Title">A few words.</param>
 /// <param name="Intro">What a student has to know before the first step.</param>
 /// <param name="Steps">At least one.</param>
-internal sealed record LessonPlan(string Name, string Title, string Intro, Seq<LessonStep> Steps)
+public sealed record LessonPlan(string Name, string Title, string Intro, Seq<LessonStep> Steps)
 {
     /// <summary>As many as <c>lab up</c> starts, so that a lesson also runs on that lab's page.</summary>
     public const int UsualNodes = 5;
@@ -66,10 +66,10 @@ internal sealed record LessonPlan(string Name, string Title, string Intro, Seq<L
 }
 
 /// <summary>Some steps of a lesson, by their numbers from 1, that take about three minutes.</summary>
-internal sealed record LessonLevel(string Title, int First, int Last);
+public sealed record LessonLevel(string Title, int First, int Last);
 
 /// <summary>One step of a lesson: a prediction or a goal, the commands that test it, and the explanation.</summary>
-internal sealed record LessonStep(string Title, Seq<LessonCommand> Commands, string Why)
+public sealed record LessonStep(string Title, Seq<LessonCommand> Commands, string Why)
 {
     /// <summary>The title of the level that it begins; null if it continues one.</summary>
     public string? Level { get; init; }
@@ -108,7 +108,7 @@ internal sealed record LessonStep(string Title, Seq<LessonCommand> Commands, str
 /// <param name="Question">About what the step will show.</param>
 /// <param name="Choices">Students call them a, b and so on.</param>
 /// <param name="Right">The index of the one that comes true.</param>
-internal sealed record Prediction(string Question, Seq<string> Choices, int Right)
+public sealed record Prediction(string Question, Seq<string> Choices, int Right)
 {
     /// <summary>Why a wrong choice is wrong, by its index. A lesson may leave these out.</summary>
     public Map<int, string> Reasons { get; init; }
@@ -119,7 +119,7 @@ internal sealed record Prediction(string Question, Seq<string> Choices, int Righ
 /// <summary>A command of a step, and what its output must show. Without any such condition it must succeed.</summary>
 /// <param name="Line">For the console, or for the program if it begins with <c>lab</c>. It may contain <c>{names}</c>.</param>
 /// <param name="LineNumber">Its line in the file.</param>
-internal sealed record LessonCommand(string Line, int LineNumber)
+public sealed record LessonCommand(string Line, int LineNumber)
 {
     /// <summary>Its commands need no nodes.</summary>
     public const string ModelPalette = "model";

@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 // A student may type a step's commands, or do them with the mouse. They count, because running them once more would change the outcome.
-internal sealed partial class LessonSession
+public sealed partial class LessonSession
 {
     /// <summary>Returns a listener if the call is the command that the lesson would run next.</summary>
     public Action<Output>? Overhear(Console.Call call)

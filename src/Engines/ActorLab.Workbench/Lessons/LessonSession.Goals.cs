@@ -1,11 +1,11 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 // A student's moves towards a goal. Any way counts, because only the step's checks say whether it is reached. In the checker, a move at the
 // console is confined to what the stage offers: the step's words, such as "no message gets to n1", are true only of those moves.
-internal sealed partial class LessonSession
+public sealed partial class LessonSession
 {
     private const int MaxMoves = 500;
 

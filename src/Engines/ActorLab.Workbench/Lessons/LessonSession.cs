@@ -1,13 +1,13 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The one lesson that a lab has open. The prompt and any number of pages drive it, one step at a time.</summary>
 /// <param name="setUp">Checks and prepares the lab.</param>
 /// <param name="host">Runs its commands.</param>
 /// <param name="stage">Films what runs in this process; null if nothing does.</param>
-internal sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host, ILessonStage? stage = null)
+public sealed partial class LessonSession(ILessonSetUp setUp, ILessonHost host, ILessonStage? stage = null)
 {
     /// <summary>The palette that drives a session.</summary>
     public const string PaletteName = "lesson";

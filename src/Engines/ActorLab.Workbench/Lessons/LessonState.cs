@@ -1,8 +1,8 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
-internal enum LessonPhase
+public enum LessonPhase
 {
     /// <summary>The step's question waits for an answer.</summary>
     Predict,
@@ -27,7 +27,7 @@ internal enum LessonPhase
 /// <summary>How far a student has come in a lesson. The terminal and the live page show this one value.</summary>
 /// <param name="Plan">The lesson.</param>
 /// <param name="SetUp">The step before its first one; null if the lab needs none.</param>
-internal sealed record LessonState(LessonPlan Plan, LessonStep? SetUp)
+public sealed record LessonState(LessonPlan Plan, LessonStep? SetUp)
 {
     /// <summary>From 1; the set-up is 0.</summary>
     public int Number { get; private init; }

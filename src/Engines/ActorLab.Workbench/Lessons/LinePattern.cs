@@ -2,13 +2,13 @@ using System.Text;
 using System.Text.RegularExpressions;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// What a lesson looks for in a line of output. Words match whole words, a blank matches any blanks, and <c>*</c> any text. A
 /// <c>{name}</c> matches one word the first time, and from then on stands for that word.
 /// </summary>
-internal static partial class LinePattern
+public static partial class LinePattern
 {
     private static readonly TimeSpan MatchLimit = TimeSpan.FromSeconds(2);
 

@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What one run of a lesson's command printed, compared with what the lesson expects.</summary>
-internal sealed class Observation
+public sealed class Observation
 {
     private const string Mark = "▶";
     private const int MaxShown = 200;

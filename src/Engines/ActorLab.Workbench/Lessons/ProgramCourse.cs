@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The lessons that run small Akka.NET programs. Only the playground can hold their messages, so they run only there.</summary>
-internal static class ProgramCourse
+public static class ProgramCourse
 {
     /// <summary>Their <c>run:</c>, and the palette of their commands.</summary>
     public const string Name = "program";

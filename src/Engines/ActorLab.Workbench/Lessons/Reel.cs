@@ -1,9 +1,9 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
-internal enum ShotWeight
+public enum ShotWeight
 {
     /// <summary>Such as a heartbeat that changed nothing.</summary>
     Routine,
@@ -18,17 +18,17 @@ internal enum ShotWeight
 /// <param name="Source">Says what kind of run it is from.</param>
 /// <param name="Frame">Its saved run ends at this moment, so the reader can explore from here.</param>
 /// <param name="Note">It is shown instead of the last turn.</param>
-internal sealed record Shot(string Source, Frame Frame, string? Note = null)
+public sealed record Shot(string Source, Frame Frame, string? Note = null)
 {
     /// <summary>Whether a message that the shot before had, and this one lacks, was lost rather than delivered.</summary>
     public bool HasLostMessage { get; init; }
 }
 
 /// <summary>The numbers of a step's first and last shot.</summary>
-internal sealed record ShotRange(int From, int To);
+public sealed record ShotRange(int From, int To);
 
 /// <summary>The moments that a lesson's stage shows, in order. A shot is made only when a page asks for it.</summary>
-internal sealed class Reel
+public sealed class Reel
 {
     private const int MaxNotable = 30;
 

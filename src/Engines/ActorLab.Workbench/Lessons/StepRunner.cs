@@ -2,7 +2,7 @@ using System.Diagnostics;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Runs what is left of a step's commands, and waits for each to come true.</summary>
 /// <param name="host">Runs the commands.</param>

@@ -1,20 +1,20 @@
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>One secret, wherever it stands.</summary>
 /// <param name="Name">That of its first setting or variable; empty if it has none.</param>
 /// <param name="Value">As the program reads it.</param>
 /// <param name="StandIn">What takes its place.</param>
 /// <param name="Places">They may overlap.</param>
-internal sealed record MaskedValue(string Name, string Value, string StandIn, List<(SecretSource Source, int Start, int End)> Places);
+public sealed record MaskedValue(string Name, string Value, string StandIn, List<(SecretSource Source, int Start, int End)> Places);
 
 /// <summary>
 /// Masks all that a program is given, so that it still parses and runs. A secret has the same stand-in in every place, and no two have the
 /// same. So a typed password still equals the one in the settings, and a wrong one still does not.
 /// </summary>
-internal sealed partial class MaskedSources
+public sealed partial class MaskedSources
 {
     private const int MinLettersOfCopy = 5;
 

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What a name says about its value.</summary>
-internal enum Secrecy
+public enum Secrecy
 {
     None,
 
@@ -18,7 +18,7 @@ internal enum Secrecy
 }
 
 /// <summary>The last word of a name says what its value is: <c>db-password</c> is one, and <c>password-file</c> is not.</summary>
-internal static partial class SecretNames
+public static partial class SecretNames
 {
     private const RegexOptions Spaced = RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture;
 

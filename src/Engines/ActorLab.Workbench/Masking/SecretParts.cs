@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Decides what is secret in one named value: all of it, the password in a connection string or a URL, or nothing.</summary>
-internal static partial class SecretParts
+public static partial class SecretParts
 {
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
     private const RegexOptions Spaced = RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture;

@@ -1,18 +1,18 @@
 using System.Text.RegularExpressions;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A secret, and where it stands.</summary>
 /// <param name="Name">That of its setting, variable or prompt; empty if it was recognised by its looks.</param>
 /// <param name="Piece">Its value.</param>
 /// <param name="IsBare">Whether only a word or a number can take its place.</param>
-internal sealed record FoundSecret(string Name, TextPiece Piece, bool IsBare);
+public sealed record FoundSecret(string Name, TextPiece Piece, bool IsBare);
 
 /// <summary>
 /// Something that a program is given, read by its structure. Values nest: a C# string may hold HOCON, and a value of that a connection
 /// string. Each level is read in its own language, and <see cref="SecretParts"/> decides on the innermost.
 /// </summary>
-internal sealed partial class SecretSource
+public sealed partial class SecretSource
 {
     private const int MaxDepth = 3;
 

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Recognises secrets in a text that has no structure, such as a log line or a comment.</summary>
-internal static partial class SecretSpellings
+public static partial class SecretSpellings
 {
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
 

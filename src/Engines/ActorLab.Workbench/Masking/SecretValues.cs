@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// Finds known secrets in a text, in their usual encodings. It finds their pieces too, because a logger, a test framework or the agent may

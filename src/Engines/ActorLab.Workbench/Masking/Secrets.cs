@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// The masker. Each thing that a program is given is a <see cref="SecretSource"/>, which finds its secrets by its structure. Where those
@@ -10,7 +10,7 @@ namespace ActorLab.Lab;
 /// structure, so this class searches it for the <see cref="SecretValues"/> that were found, and for the <see cref="SecretSpellings"/> of
 /// all others. Whatever writes a file that people share, or shortens a text for one, asks <see cref="OfProcess"/> first.
 /// </summary>
-internal sealed class Secrets(IEnumerable<string> given)
+public sealed class Secrets(IEnumerable<string> given)
 {
     public const string Masked = "***";
 

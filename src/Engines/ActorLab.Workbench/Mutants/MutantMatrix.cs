@@ -3,10 +3,9 @@ using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What finds a mutant out.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum Instrument
 {
     /// <summary>The model checker.</summary>
@@ -27,7 +26,6 @@ public enum Instrument
 /// <param name="IsShortest">Nothing can be left out of that story; false where shrinking ended before.</param>
 /// <param name="Stopped">Runs that ended by an error in a role, such as a claim of its own: no instrument's catch.</param>
 /// <param name="StoppedBy">What the first of them said; null where none did.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Catch(
     string? Property, int Steps, string Effort, TimeSpan Elapsed, bool IsShortest = true, int Stopped = 0, string? StoppedBy = null)
 {
@@ -38,7 +36,6 @@ public sealed record Catch(
 /// <summary>A row of the kill matrix.</summary>
 /// <param name="Mutant">The mutant.</param>
 /// <param name="Catches">By instrument; one that was not tried is missing.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MatrixRow(Mutant Mutant, IReadOnlyDictionary<Instrument, Catch> Catches)
 {
     /// <summary>Nothing that was tried caught it by a property that should.</summary>
@@ -48,7 +45,7 @@ public sealed record MatrixRow(Mutant Mutant, IReadOnlyDictionary<Instrument, Ca
     public bool IsUndecided => Survives && Catches.Values.Any(one => one.Doubt is not null);
 
     /// <summary>The verdict on the claim that the mutant is caught.</summary>
-    internal RunVerdict Verdict => IsUndecided ? RunVerdict.Undecided : Survives ? RunVerdict.Broken : RunVerdict.Holds;
+    internal VerdictKind Verdict => IsUndecided ? VerdictKind.Undecided : Survives ? VerdictKind.Violated : VerdictKind.Holds;
 
     /// <summary>Whether a property should catch it: one of its own, or that of the clients' histories.</summary>
     public bool IsAsExpected(string? property) =>
@@ -56,7 +53,6 @@ public sealed record MatrixRow(Mutant Mutant, IReadOnlyDictionary<Instrument, Ca
 }
 
 /// <summary>Mutants against instruments.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class MutantMatrix
 {
     /// <summary>So many runs that break a property are shrunk.</summary>
@@ -137,7 +133,7 @@ public static class MutantMatrix
         var story = broken?.Story ?? result.Failure?.Story;
         return new Catch(
             broken?.Property.Name ?? result.Failure?.Message, story?.Steps.Count ?? 0,
-            FormattableString.Invariant($"{result.Distinct:N0} worlds"), result.Elapsed + result.TemporalElapsed)
+            FormattableString.Invariant($"{result.Distinct:N0} states"), result.Elapsed + result.TemporalElapsed)
         {
             Doubt = broken is null && result.Failure is null ? DoubtOf(result) : null,
         };
@@ -146,12 +142,12 @@ public static class MutantMatrix
         {
             if (!result.Complete)
             {
-                return $"The checker did not see all worlds: {result.StoppedBecause}.";
+                return $"The checker did not see all states: {result.StoppedBecause}.";
             }
 
             var unjudged = result.Verdicts.FirstOrDefault(verdict =>
                 verdict.Kind == VerdictKind.NotJudged && (!verdict.IsUntested || result.TestedNothing));
-            return unjudged is null ? null : $"The checker had nothing to judge {unjudged.Property.Name} on.";
+            return unjudged is null ? null : $"The checker had nothing to check {unjudged.Property.Name} on.";
         }
     }
 
@@ -218,7 +214,7 @@ public static class MutantMatrix
 
             foreach (var result in results.Where(result => result!.Violation is not null))
             {
-                if (result!.Verdicts.Any(verdict => verdict.Finding == Finding.Violated && wanted.Contains(verdict.Property)))
+                if (result!.Verdicts.Any(verdict => verdict.Kind == VerdictKind.Violated && wanted.Contains(verdict.Property)))
                 {
                     caught.Add(result);
                     last = Math.Min(last, first + MoreSeeds);
@@ -232,7 +228,7 @@ public static class MutantMatrix
 
         if (!shrinks && caught is [var earliest, ..])
         {
-            var broken = earliest.Verdicts.First(verdict => verdict.Finding == Finding.Violated && wanted.Contains(verdict.Property));
+            var broken = earliest.Verdicts.First(verdict => verdict.Kind == VerdictKind.Violated && wanted.Contains(verdict.Property));
             return new Catch(broken.Property, Steps: 0, $"seed {earliest.Seed}", watch.Elapsed, IsShortest: false);
         }
 
@@ -248,11 +244,11 @@ public static class MutantMatrix
         var known = (options.Properties ?? scenario.Properties).Select(property => property.Name).ToHashSet();
         var errors = others.FindAll(violation => !known.Contains(violation.Property));
         return new Catch(
-            others.Find(violation => known.Contains(violation.Property))?.Property, 0, $"{budget.Seeds} seeds", watch.Elapsed,
+            others.Find(violation => known.Contains(violation.Property))?.Property, 0, $"{budget.Seeds} runs", watch.Elapsed,
             Stopped: errors.Count, StoppedBy: errors.FirstOrDefault()?.Reason)
         {
             Doubt = doubts.Count == 0 ? null
-                : $"{Counted.Of(doubts.Count, "history was", "histories were")} not fully judged, such as seed {doubts.First().Key}: {doubts.First().Value}",
+                : $"{Counted.Of(doubts.Count, "history was", "histories were")} not fully checked, such as seed {doubts.First().Key}: {doubts.First().Value}",
         };
 
         // Where several are broken at once, the story is one of a property that should be.

@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>One row of the kill matrix: see <see cref="MutantMatrix"/>.</summary>
-internal sealed record MutantTrial(string Name, IReadOnlyList<Instrument> Instruments, SeedBudget Budget, bool Any)
+public sealed record MutantTrial(string Name, IReadOnlyList<Instrument> Instruments, SeedBudget Budget, bool Any)
 {
     public IReadOnlyDictionary<Instrument, Catch> Run(AlgorithmSet algorithms, CancellationToken stopped) => MutantMatrix.Row(
         algorithms.Mutants.FirstOrDefault(mutant => mutant.Family.Name == Name)

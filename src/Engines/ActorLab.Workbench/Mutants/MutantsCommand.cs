@@ -1,18 +1,19 @@
 using System.CommandLine;
 using System.Text.Json;
+using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
-using Catches = System.Collections.Generic.IReadOnlyDictionary<ActorLab.Lab.Instrument, ActorLab.Lab.Catch>;
+using Catches = System.Collections.Generic.IReadOnlyDictionary<ActorLab.Workbench.Instrument, ActorLab.Workbench.Catch>;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab mutants</c>.</summary>
-internal static class MutantsCommand
+public static class MutantsCommand
 {
     private static readonly Argument<string> Algorithm = new("algorithm") { Arity = ArgumentArity.ZeroOrOne, Description = "Only its mutants, or one of them, such as raft:forgets-its-vote" };
-    private static readonly Option<string[]> By = new("--by") { Description = "checker, simulator or judge; all if not given; repeatable", HelpName = "NAME" };
-    private static readonly Option<int> Seeds = Switches.Number("--seeds", "How many seeds the simulator may try", 1_000, 1, 100_000);
+    private static readonly Option<string[]> By = new("--by") { Description = "Which tool: checker (lab check), simulator (lab simulate) or judge (lab judge); all if not given; repeatable", HelpName = "NAME" };
+    private static readonly Option<int> Seeds = Switches.Number("--runs", "How many runs the simulator may try", 1_000, 1, 100_000);
     private static readonly Option<bool> Any = Switches.Flag("--any", "For each mutant, stop at the first tool that catches it");
     private static readonly Option<string> ShrinkTime =
         RunSwitches.ShrinkTime("shrinking each run that catches a mutant", $"{SeedBudget.UsualShrinkSeconds}s");
@@ -22,7 +23,7 @@ internal static class MutantsCommand
     {
         var command = new Command(
             "mutants",
-            "Break algorithms on purpose and see what catches it: every mutant against the checker, the simulator and lab judge.\n"
+            "Break algorithms on purpose and see what catches it: every mutant against lab check, lab simulate and lab judge.\n"
             + "Exit code: 0 all are caught by a property that should; 1 one survives; 2 bad input; 3 interrupted, or an uncaught mutant was not fully checked.");
         command.Arguments.Add(Algorithm);
         command.AddAll([By, Seeds, Any, ShrinkTime, Json, .. spread.Options]);
@@ -35,7 +36,7 @@ internal static class MutantsCommand
         var mutants = Asked(algorithms, parsed.GetValue(Algorithm));
         var instruments = Instruments(parsed.GetValue(By) ?? []);
         using var signals = new StopSignals();
-        var view = new MutantsView(Renderers.For(io, json: false), parsed.GetRequiredValue(Json));
+        var view = new MutantsView(Renderers.For(io, json: false), parsed.GetRequiredValue(Json)) { FullName = algorithms.FullName };
         var budget = new SeedBudget(parsed.GetRequiredValue(Seeds)) { ShrinkTime = parsed.TimeOrZero(ShrinkTime) };
         var trials = mutants.Select(mutant => new MutantTrial(mutant.Family.Name, instruments, budget, parsed.GetRequiredValue(Any)))
             .ToList();
@@ -82,9 +83,9 @@ internal static class MutantsCommand
     }
 
     /// <summary>A program without mutants has no survivor, so it passes.</summary>
-    public static int ExitOf(IEnumerable<MatrixRow> rows) => rows.Select(row => row.Verdict).Append(RunVerdict.Holds).Worst().ToExitCode();
+    public static int ExitOf(IEnumerable<MatrixRow> rows) => rows.Select(row => row.Verdict).Append(VerdictKind.Holds).Worst().ToExitCode();
 
-    internal static IReadOnlyList<Mutant> Asked(AlgorithmSet algorithms, string? name)
+    public static IReadOnlyList<Mutant> Asked(AlgorithmSet algorithms, string? name)
     {
         if (name is null)
         {
@@ -116,11 +117,14 @@ internal sealed class MutantsView(IRenderer renderer, bool json)
 {
     private readonly bool _isLive = !System.Console.IsErrorRedirected;
 
+    /// <summary>Gives the name that people read. JSON has the stored one.</summary>
+    public Func<string, string> FullName { get; init; } = name => name;
+
     public void Trying(Mutant mutant, int done, int all)
     {
         if (_isLive)
         {
-            System.Console.Error.Write($"\r{done} of {all}: {mutant.Family.Name}\u001b[K");
+            System.Console.Error.Write($"\r{done} of {all}: {FullName(mutant.Family.Name)}\u001b[K");
         }
     }
 
@@ -139,13 +143,13 @@ internal sealed class MutantsView(IRenderer renderer, bool json)
 
         renderer.Show(new Output.Table(
             ["mutant", .. instruments.Select(one => (Column)one.ToString().ToLowerInvariant())],
-            [.. rows.Select(row => (Cell[])[Cell.Strong(row.Mutant.Family.Name), .. instruments.Select(one => CellOf(row, one))])]));
+            [.. rows.Select(row => (Cell[])[Cell.Strong(NameOf(row)), .. instruments.Select(one => CellOf(row, one))])]));
         foreach (var row in rows)
         {
             renderer.Show(new Output.Line([
-                row.IsUndecided ? Cell.Warn($"{row.Mutant.Family.Name} is undecided.")
-                : row.Survives ? Cell.Bad($"{row.Mutant.Family.Name} survives{Overrides(row.Mutant)}.")
-                : Cell.Strong(row.Mutant.Family.Name),
+                row.IsUndecided ? Cell.Warn($"{NameOf(row)} is undecided.")
+                : row.Survives ? Cell.Bad($"{NameOf(row)} survives{Overrides(row.Mutant)}.")
+                : Cell.Strong(NameOf(row)),
                 $"  gives up: {row.Mutant.GivesUp} ({row.Mutant.Where})"]));
             foreach (var doubt in row.IsUndecided ? row.Catches.Values.Select(one => one.Doubt).OfType<string>() : [])
             {
@@ -161,6 +165,8 @@ internal sealed class MutantsView(IRenderer renderer, bool json)
 
     /// <summary>Where its author looks: nothing noticed what this code does otherwise.</summary>
     private static string Overrides(Mutant mutant) => mutant.Role is { } role ? $": {RoleCode.NameOf(role)} overrides {mutant.Where}" : "";
+
+    private string NameOf(MatrixRow row) => FullName(row.Mutant.Family.Name);
 
     private static Cell CellOf(MatrixRow row, Instrument instrument) =>
         !row.Catches.TryGetValue(instrument, out var found) ? "-"

@@ -1,8 +1,8 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What the simulator may spend on one mutant.</summary>
 /// <param name="Seeds">How many it may try.</param>
-internal sealed record SeedBudget(int Seeds)
+public sealed record SeedBudget(int Seeds)
 {
     public const int UsualShrinkSeconds = 10;
 

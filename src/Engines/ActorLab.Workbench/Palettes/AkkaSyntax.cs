@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The commands of <c>node</c> and <c>cluster</c> that act on an Akka cluster, wherever it runs. Hosts add handlers.</summary>
-internal static class AkkaSyntax
+public static class AkkaSyntax
 {
     private static readonly TimeSpan ShortSlice = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan LongSlice = TimeSpan.FromSeconds(10);

@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What the console says of a node's answer, whether the node is real or simulated.</summary>
-internal static class AnswerText
+public static class AnswerText
 {
     public const string NoNodeDown = "no node is down";
 
@@ -52,7 +52,7 @@ internal static class AnswerText
     /// <param name="before">The newest term that any of them had before.</param>
     /// <param name="leader">Who leads now.</param>
     /// <exception cref="CommandFailed">Another one leads.</exception>
-    internal static string? Won(string node, long before, LeaderInTerm? leader) => leader is null || leader.Term <= before ? null
+    public static string? Won(string node, long before, LeaderInTerm? leader) => leader is null || leader.Term <= before ? null
         : leader.Node == node ? $"{node} leads term {leader.Term}"
         : throw new CommandFailed($"{node} did not win: {leader.Node} leads term {leader.Term}.");
 }

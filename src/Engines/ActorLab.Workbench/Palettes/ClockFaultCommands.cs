@@ -1,11 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Workbench;
 
 /// <summary>Nodes whose clocks can be set wrong. Times are in microseconds.</summary>
-internal interface IClockHost : IFaultHost
+public interface IClockHost : IFaultHost
 {
     /// <summary>How far off the roles take their clocks to be.</summary>
     long ClockBound { get; }
@@ -21,7 +20,7 @@ internal interface IClockHost : IFaultHost
 }
 
 /// <summary>The commands of <c>clocks</c> that real and simulated nodes share.</summary>
-internal sealed class ClockFaultCommands(Func<IClockHost> host)
+public sealed class ClockFaultCommands(Func<IClockHost> host)
 {
     public Command[] All =>
     [

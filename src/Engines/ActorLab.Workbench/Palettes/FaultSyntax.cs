@@ -1,9 +1,9 @@
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The commands of <c>node</c> and <c>live</c> that only read. Hosts add handlers.</summary>
-internal static class FaultSyntax
+public static class FaultSyntax
 {
     public const string NodeSummary = "Kill, pause and start the nodes' processes.";
 

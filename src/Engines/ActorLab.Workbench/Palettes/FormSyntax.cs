@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The commands that a <see cref="ClusterForm"/> declares. Hosts add handlers.</summary>
-internal static class FormSyntax
+public static class FormSyntax
 {
     public const int MaxEntries = 1_000;
     public const int UsualEntries = 20;

@@ -1,11 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Workbench;
 
 /// <summary>The commands that change <c>journal</c>, on processes and in a browser alike.</summary>
-internal sealed class JournalFaultCommands(Func<IFaultHost> host)
+public sealed class JournalFaultCommands(Func<IFaultHost> host)
 {
     public const string Summary = "Make the application's journal slow or failing, or kill a node at a write.";
 

@@ -2,10 +2,10 @@ using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A command of <c>link</c> that adds a rule, for real and simulated nodes alike.</summary>
-internal sealed class LinkSyntax(string example, string description, Parameter[] own, Func<CommandContext, LinkRule> make)
+public sealed class LinkSyntax(string example, string description, Parameter[] own, Func<CommandContext, LinkRule> make)
 {
     private static readonly TimeSpan MinDelay = TimeSpan.FromMilliseconds(1);
 

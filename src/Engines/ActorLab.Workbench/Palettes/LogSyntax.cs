@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What <c>log tail</c> has in common on real and on simulated nodes.</summary>
-internal static class LogSyntax
+public static class LogSyntax
 {
     public const string Summary = "The logs of all nodes in one place.";
     public const string NoMatch = "No line matches. Only the latest lines of each node are kept.";

@@ -1,6 +1,5 @@
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Workbench;
 
@@ -8,7 +7,7 @@ namespace ActorLab.Workbench;
 /// <param name="host">Gives the nodes.</param>
 /// <param name="admit">Returns a new rule with its id, or throws if these nodes cannot follow it.</param>
 /// <param name="ruleSeed">Gives the seed of a rule that has none.</param>
-internal sealed class NetworkFaultCommands(Func<IFaultHost> host, Func<LinkRule, LinkRule> admit, Func<long> ruleSeed)
+public sealed class NetworkFaultCommands(Func<IFaultHost> host, Func<LinkRule, LinkRule> admit, Func<long> ruleSeed)
 {
     /// <summary>Gives the seed of a random partition that has none. In a browser it is fixed, so that a link repeats its run.</summary>
     public Func<long> PartitionSeed { get; init; } = () => 1;

@@ -1,11 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Workbench;
 
 /// <summary>The commands of <c>node</c> that end, start and hold up nodes, on every host.</summary>
-internal sealed class NodeFaultCommands(Func<IFaultHost> host)
+public sealed class NodeFaultCommands(Func<IFaultHost> host)
 {
     /// <summary>Those that labs, the simulator and the browser's cluster all offer.</summary>
     public Command[] Common =>

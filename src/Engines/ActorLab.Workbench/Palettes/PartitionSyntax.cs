@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A command of <c>partition</c> that cuts links, for real and simulated nodes alike.</summary>
-internal sealed class PartitionSyntax(
+public sealed class PartitionSyntax(
     string example, string description, Parameter[] parameters, Func<CommandContext, Set<NodeId>, (string Shown, Set<Link> Cuts)> cutsOf)
 {
     public const string Summary = "Cut and heal links between nodes, one direction at a time.";

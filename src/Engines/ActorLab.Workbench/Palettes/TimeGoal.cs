@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What time runs to: a step that <paramref name="IsIt"/>.</summary>
-internal sealed record TimeGoal(string Name, Func<SlowStep, bool> IsIt)
+public sealed record TimeGoal(string Name, Func<SlowStep, bool> IsIt)
 {
     public const string AnyHighlight = TimeSyntax.AnyHighlight;
 
@@ -30,7 +30,7 @@ internal sealed record TimeGoal(string Name, Func<SlowStep, bool> IsIt)
 /// <param name="Number">From 1.</param>
 /// <param name="At">On the scenario's clock.</param>
 /// <param name="Turn">In words.</param>
-internal sealed record SlowStep(long Number, long At, ToldTurn Turn)
+public sealed record SlowStep(long Number, long At, ToldTurn Turn)
 {
     public static void Show(OutputWriter output, IEnumerable<SlowStep> steps)
     {

@@ -1,9 +1,9 @@
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The commands of <c>time</c>. Hosts add handlers.</summary>
-internal static class TimeSyntax
+public static class TimeSyntax
 {
     public const string AnyHighlight = "highlight";
 

@@ -1,10 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What a replay has to know of the nodes that recorded. Their settings are HOCON, so the controller answers this.</summary>
-internal interface IRecordedScenarios
+public interface IRecordedScenarios
 {
     AlgorithmSet Algorithms { get; }
 

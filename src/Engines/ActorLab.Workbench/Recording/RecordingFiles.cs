@@ -2,10 +2,10 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Finds the recordings that a user names, one by one or as the folder of a lab.</summary>
-internal static class RecordingFiles
+public static class RecordingFiles
 {
     public static bool Takes(IReadOnlyList<string> paths) =>
         paths.Any(path => Directory.Exists(path) || path.EndsWith(".jsonl", StringComparison.Ordinal));

@@ -3,10 +3,10 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab replay</c> of what nodes recorded.</summary>
-internal sealed class RecordingReplay(IRecordedScenarios scenarios)
+public sealed class RecordingReplay(IRecordedScenarios scenarios)
 {
     /// <summary>The exit code where a replay neither shows what its file says nor the opposite.</summary>
     public const int NotShown = ExitCode.Undecided;
@@ -40,7 +40,7 @@ internal sealed class RecordingReplay(IRecordedScenarios scenarios)
             }
 
             renderer.Show(new Output.Line([Cell.Warn(
-                $"{why}. Of the {CountOf(recordings, _ => true)} turns and {CountOf(recordings, turn => turn.Input == TurnInput.Operation)} operations that were recorded, only those before it can be judged.")]));
+                $"{why}. Of the {CountOf(recordings, _ => true)} turns and {CountOf(recordings, turn => turn.Input == TurnInput.Operation)} operations that were recorded, only those before it can be checked.")]));
         }
 
         Show(result, renderer);
@@ -81,7 +81,7 @@ internal sealed class RecordingReplay(IRecordedScenarios scenarios)
         }
         else if (judged.Judged is { } count)
         {
-            renderer.Show(new Output.Line([Cell.Good(judge.Property.Claim), $" Judged on {Counted.Of(count, "successful operation")}."]));
+            renderer.Show(new Output.Line([Cell.Good(judge.Property.Claim), $" Checked on {Counted.Of(count, "successful operation")}."]));
         }
 
         return !result.Passed || judged.Fault is not null ? ExitCode.Failed : judged.Doubt is null ? ExitCode.Success : NotShown;

@@ -1,18 +1,17 @@
 using System.Text;
 using System.Text.Json;
 using ActorLab.Checking;
-using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A kind of file that users give the lab. It is guessed only to explain a refusal: each reader decides what it accepts.</summary>
 /// <param name="What">Such as <c>a fault plan</c>.</param>
 /// <param name="Use">The commands for it, with FILE in place of its name.</param>
 /// <param name="Takers">The commands, or options, that read it.</param>
-internal sealed record FileKind(string What, string Use, params string[] Takers)
+public sealed record FileKind(string What, string Use, params string[] Takers)
 {
-    private const int HeadBytes = 1 << 20;
+    private const int HeadLength = 1 << 20;
 
     private static readonly FileKind Counterexample = new("a counterexample from lab check", "lab replay FILE shows it, and draws it with --html", "replay");
     private static readonly FileKind Run = new("a run from lab simulate", Counterexample.Use, "replay");
@@ -23,7 +22,7 @@ internal sealed record FileKind(string What, string Use, params string[] Takers)
     private static readonly FileKind Trace = new("a trace of nodes", Picture.Use, "diagram");
     private static readonly FileKind Plan = new("a fault plan", "lab simulate raft --plan FILE or lab pbm fault run FILE plays it", "--plan");
     private static readonly FileKind Games = new("a file of token games", "lab replay-game FILE plays it", "replay-game");
-    private static readonly FileKind Transactions = new("a history of transactions", "lab judge isolation FILE judges it", "judge", "isolation");
+    private static readonly FileKind Transactions = new("a history of transactions", "lab judge isolation FILE checks it", "judge", "isolation");
     private static readonly FileKind Settings = new("a file of settings", "lab up --hocon FILE uses it", "--hocon");
     private static readonly FileKind Script = new("a console script", "lab pbm < FILE runs it");
     private static readonly FileKind Page = new("a web page", "open it in a browser");
@@ -37,7 +36,7 @@ internal sealed record FileKind(string What, string Use, params string[] Takers)
 
     /// <summary>The same for a file that was sent to the lab, which does not learn its name.</summary>
     public static string? MismatchOfText(string text, string taker) =>
-        Of(Encoding.UTF8.GetBytes(text)) is { } kind && !kind.Takers.Contains(taker) ? $"This is {kind.What}: {kind.Use}." : null;
+        OfText(text) is { } kind && !kind.Takers.Contains(taker) ? $"This is {kind.What}: {kind.Use}." : null;
 
     private static FileKind? Of(string path)
     {
@@ -54,9 +53,9 @@ internal sealed record FileKind(string What, string Use, params string[] Takers)
                 return null;
             }
 
-            using var text = new Utf8Stream(File.OpenRead(path));
-            var head = new byte[HeadBytes];
-            return Of(head[..text.ReadAtLeast(head, head.Length, throwOnEndOfStream: false)])
+            using var text = new StrictTextReader(File.OpenRead(path));
+            var head = new char[HeadLength];
+            return OfText(new string(head, 0, text.ReadBlock(head)))
                 ?? Path.GetExtension(path) switch { ".hocon" => Settings, ".pbm" => Script, ".html" => Page, _ => null };
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or FormatException)
@@ -65,9 +64,9 @@ internal sealed record FileKind(string What, string Use, params string[] Takers)
         }
     }
 
-    private static FileKind? Of(byte[] head)
+    private static FileKind? OfText(string head)
     {
-        var fields = FieldsOf(head);
+        var fields = FieldsOf(Encoding.UTF8.GetBytes(head));
         return Has("format", "name", "ordinals") ? Counterexample
             : Has("kind", "request") || Has("seededRun") ? Run
             : Has("kind", "build", "scenario") ? Recording
@@ -104,13 +103,13 @@ internal sealed record FileKind(string What, string Use, params string[] Takers)
         return fields;
     }
 
-    private static FileKind? HistoryKindOf(byte[] head)
+    private static FileKind? HistoryKindOf(string head)
     {
         var events = new List<HistoryLine>();
         try
         {
-            var wholeLines = head.Length < HeadBytes ? head.Length : head.AsSpan().LastIndexOf((byte)'\n') + 1;
-            events.AddRange(HistoryText.Read(new MemoryStream(head, 0, wholeLines), "auto", areTransactions: true).Where(line => !line.IsOfNemesis));
+            var wholeLines = head.Length < HeadLength ? head : head[..(head.LastIndexOf('\n') + 1)];
+            events.AddRange(HistoryText.Read(new StringReader(wholeLines), "auto", areTransactions: true).Where(line => !line.IsOfNemesis));
         }
         catch (FormatException)
         {
@@ -122,9 +121,9 @@ internal sealed record FileKind(string What, string Use, params string[] Takers)
             null => null,
             { Judge: JudgeChoice.Isolation } => Transactions,
             { Judge: JudgeChoice.Linearizable, Switches: [[_, var model], ..] } => new FileKind(
-                "a history of single operations", $"lab judge linearizable FILE --model {model} judges it",
+                "a history of single operations", $"lab judge linearizable FILE --model {model} checks it",
                 "judge", "linearizable", "queue", "convergence", "sessions"),
-            { Judge: var judge } => new FileKind($"a history for the judge {judge}", $"lab judge {judge} FILE judges it", "judge", judge, "convergence"),
+            { Judge: var judge } => new FileKind($"a history for the checker {judge}", $"lab judge {judge} FILE checks it", "judge", judge, "convergence"),
         };
     }
 

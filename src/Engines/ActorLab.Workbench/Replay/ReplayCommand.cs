@@ -3,13 +3,13 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What <c>lab replay</c> was asked, whatever kind of file it has.</summary>
-internal sealed record ReplayRequest(string[] Paths, bool IsOnCluster, bool KeepsCluster, bool WantsDiagram);
+public sealed record ReplayRequest(string[] Paths, bool IsOnCluster, bool KeepsCluster, bool WantsDiagram);
 
 /// <summary>A kind of file for <c>lab replay</c> that the workbench does not know, so its program brings it.</summary>
-internal interface IOtherReplay
+public interface IOtherReplay
 {
     /// <summary>A line for the command's help.</summary>
     string Help { get; }
@@ -22,7 +22,7 @@ internal interface IOtherReplay
 }
 
 /// <summary><c>lab replay</c>.</summary>
-internal static class ReplayCommand
+public static class ReplayCommand
 {
     private static readonly Argument<string[]> Path = new("file")
     {
@@ -38,7 +38,7 @@ internal static class ReplayCommand
     public static Command Build(IRecordedScenarios scenarios, StageOnCluster stage, IOtherReplay other)
     {
         var command = new Command("replay", "Replay a counterexample and show each step. The exit code is that of the original check or simulation.\n"
-            + "A recording is replayed through the pure roles: 0 all turns match and all properties hold; 1 otherwise; 2 bad input; 3 the history was not judged.\n"
+            + "A recording is replayed through the algorithm's code: 0 all steps match and all properties hold; 1 otherwise; 2 bad input; 3 the history could not be checked.\n"
             + "With --on-cluster, or for a schedule: the file's exit code if its property is violated again; 3 if it is not.\n"
             + other.Help);
         command.Arguments.Add(Path);

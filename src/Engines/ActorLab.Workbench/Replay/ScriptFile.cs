@@ -4,7 +4,7 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A schedule in a file, which people may write by hand.</summary>
 /// <param name="Format">1.</param>
@@ -12,7 +12,6 @@ namespace ActorLab.Lab;
 /// <param name="Parameters">Its parameters; null for the defaults.</param>
 /// <param name="Property">What it violates; null where it violates nothing.</param>
 /// <param name="Steps">See <see cref="GateStep.Parse"/>; a line that begins with # says something to readers.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ScriptFile(int Format, string Scenario, Dictionary<string, int>? Parameters, string? Property, string[] Steps)
 {
     private const long MostBytes = 16 << 20;

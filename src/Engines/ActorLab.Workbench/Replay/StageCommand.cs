@@ -2,10 +2,10 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The schedules of <c>lab replay</c>: what they ask for, what the pure roles make of them, and whether a run showed it.</summary>
-internal static class StageCommand
+public static class StageCommand
 {
     /// <summary>A counterexample of the checker.</summary>
     public static StageRequest RequestOf(AlgorithmSet algorithms, ReplayFile file)
@@ -102,9 +102,9 @@ internal static class StageCommand
 /// <param name="Fails">Whether a step throws in the end.</param>
 /// <param name="Property">What is violated; null for nothing.</param>
 /// <param name="Exit">The exit code when that is so.</param>
-internal sealed record StageRequest(
+public sealed record StageRequest(
     string Run, IReadOnlyDictionary<string, int> Parameters, Scenario Scenario, GateScript Script, bool Fails, string? Property, int Exit);
 
 /// <summary>Carries a schedule out on real processes, and shows how that went.</summary>
 /// <returns>The exit code.</returns>
-internal delegate Task<int> StageOnCluster(StageRequest request, bool keep, IRenderer renderer);
+public delegate Task<int> StageOnCluster(StageRequest request, bool keep, IRenderer renderer);

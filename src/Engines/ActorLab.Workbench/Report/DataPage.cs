@@ -1,9 +1,9 @@
 using System.Text;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A page whose script draws the JSON in its element <c>#data</c>. That JSON must not contain <c>&lt;</c>.</summary>
-internal sealed class DataPage(string style, string script)
+public sealed class DataPage(string style, string script)
 {
     public void Write(Stream file, string title, byte[] data)
     {

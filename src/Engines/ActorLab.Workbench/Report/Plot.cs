@@ -1,9 +1,9 @@
 using ActorLab.Core;
 using static System.FormattableString;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
-internal enum Marker
+public enum Marker
 {
     Line,
     Dot,
@@ -11,12 +11,12 @@ internal enum Marker
     Ring,
 }
 
-internal sealed record Series(string Name, Marker Marker, IReadOnlyList<(double X, double Y)> Points);
+public sealed record Series(string Name, Marker Marker, IReadOnlyList<(double X, double Y)> Points);
 
 /// <summary>A shaded range of the x axis.</summary>
-internal sealed record Band(double From, double To, string Label);
+public sealed record Band(double From, double To, string Label);
 
-internal sealed record Axis(string Label, double Min, double Max, bool IsLogarithmic = false)
+public sealed record Axis(string Label, double Min, double Max, bool IsLogarithmic = false)
 {
     public IEnumerable<double> Ticks => IsLogarithmic
         ? Enumerable.Range(0, (int)Math.Round(Math.Log10(Max / Min)) + 1).Select(i => Min * Math.Pow(10, i))
@@ -40,7 +40,7 @@ internal sealed record Axis(string Label, double Min, double Max, bool IsLogarit
 /// <summary>
 /// Up to four series, drawn as SVG for <see cref="ReportPart.Plots"/>. Bands may overlap: their labels stand in rows above the plot.
 /// </summary>
-internal sealed record Plot(Axis X, Axis Y, IReadOnlyList<Series> Series, IReadOnlyList<Band> Bands)
+public sealed record Plot(Axis X, Axis Y, IReadOnlyList<Series> Series, IReadOnlyList<Band> Bands)
 {
     private const int Left = 46, Top = 38, Bottom = 164, Legend = 198, RowHeight = 17, MaxRows = 8, MaxLetters = 36;
     private const double LetterWidth = 6.6;

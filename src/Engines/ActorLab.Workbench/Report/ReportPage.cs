@@ -4,18 +4,18 @@ using System.Text;
 using System.Text.RegularExpressions;
 using ActorLab.Checking;
 using ActorLab.Console;
-using static ActorLab.Lab.ReportPart;
+using static ActorLab.Workbench.ReportPart;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The verdict at the top of a page.</summary>
 /// <param name="Verdict">Its colour.</param>
 /// <param name="Headline">A word or a few.</param>
 /// <param name="Sentences">A paragraph each.</param>
-internal sealed record Banner(RunVerdict Verdict, string Headline, params IReadOnlyList<string> Sentences)
+public sealed record Banner(VerdictKind Verdict, string Headline, params IReadOnlyList<string> Sentences)
 {
     public static Banner Of(HistoryVerdict verdict) =>
-        new(verdict.Standing.ToVerdict(), verdict.Standing.ToVerdict().ToWord(), verdict.Sentence);
+        new(verdict.Kind, verdict.Kind.ToWord(), verdict.Sentence);
 }
 
 /// <summary>
@@ -23,7 +23,7 @@ internal sealed record Banner(RunVerdict Verdict, string Headline, params IReadO
 /// scripts
 /// and styles that its parts declare, by their hashes.
 /// </summary>
-internal sealed partial record ReportPage(string Title, params IReadOnlyList<ReportPart> Parts)
+public sealed partial record ReportPage(string Title, params IReadOnlyList<ReportPart> Parts)
 {
     public Banner? Banner { get; init; }
 
@@ -63,7 +63,7 @@ internal sealed partial record ReportPage(string Title, params IReadOnlyList<Rep
     public string ToHtml()
     {
         var body = Join(Parts);
-        var banner = Banner is null ? "" : $"<div class=\"verdict {Banner.Verdict}\"><b>{Escape(Banner.Headline)}</b>"
+        var banner = Banner is null ? "" : $"<div class=\"verdict {Banner.Verdict.ToStyle()}\"><b>{Escape(Banner.Headline)}</b>"
             + $"{string.Concat(Banner.Sentences.Select(sentence => Paragraph(sentence).Html))}</div>\n";
         var again = string.IsNullOrEmpty(Command) ? "" : $"<p class=\"again\">To repeat: <code>{Escape(Command)}</code></p>\n";
         var html = $"<h1>{Escape(Title)}</h1>\n{banner}{again}{body.Html}";

@@ -1,11 +1,11 @@
 using System.Net;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A piece of a <see cref="ReportPage"/>. The methods here take text, and escape it.</summary>
 /// <param name="Html">Markup for the classes of report.css. The page's policy ignores style attributes.</param>
-internal sealed record ReportPart(string Html)
+public sealed record ReportPart(string Html)
 {
     public static readonly ReportPart Empty = new("");
 

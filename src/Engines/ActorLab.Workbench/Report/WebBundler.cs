@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// Joins files of <c>src/Browser/Web</c> into one script or one style sheet: a saved page can import nothing, and a served page starts
@@ -11,7 +11,7 @@ namespace ActorLab.Lab;
 /// What a script loads with <c>import()</c> becomes a chunk: a file of its own, which cannot load further chunks.
 /// </summary>
 /// <param name="read">Gives a file by its path in that folder, such as <c>base/dom.js</c>.</param>
-internal sealed partial class WebBundler(Func<string, string> read)
+public sealed partial class WebBundler(Func<string, string> read)
 {
     private const string Start = "\"use strict\";\nconst modules = {};\n";
 

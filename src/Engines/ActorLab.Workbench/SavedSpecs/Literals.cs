@@ -4,11 +4,11 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Writes values as C# expressions, and collects the namespaces that those need.</summary>
 /// <param name="nodeOf">The expression for a node.</param>
-internal sealed class Literals(Func<NodeId, string> nodeOf)
+public sealed class Literals(Func<NodeId, string> nodeOf)
 {
     public SortedSet<string> Namespaces { get; } = new(StringComparer.Ordinal);
 

@@ -1,8 +1,9 @@
 using System.Reflection;
+using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A played run of an algorithm's roles.</summary>
 /// <param name="Algorithm">The algorithm.</param>
@@ -10,8 +11,8 @@ namespace ActorLab.Lab;
 /// <param name="Scenario">As it was built.</param>
 /// <param name="Steps">In order of time.</param>
 /// <param name="Verdicts">By property; empty if the run was not checked.</param>
-internal sealed record PlayedRoles(
-    Algorithm Algorithm, SpecSubject Subject, Scenario Scenario, List<PlayedStep> Steps, Map<string, RunVerdict> Verdicts)
+public sealed record PlayedRoles(
+    Algorithm Algorithm, SpecSubject Subject, Scenario Scenario, List<PlayedStep> Steps, Map<string, VerdictKind> Verdicts)
 {
     /// <summary>The static member that holds the algorithm; null if the spec finds it by name in <see cref="Catalogue"/>.</summary>
     public MemberInfo? Holder { get; init; }
@@ -31,7 +32,7 @@ internal sealed record PlayedRoles(
     /// <summary>The settings that shaped the roles, as far as they are not the usual ones.</summary>
     public Map<string, string> Settings { get; init; }
 
-    public IEnumerable<string> Broken => Verdicts.Keys.Where(name => Verdicts[name] == RunVerdict.Broken);
+    public IEnumerable<string> Broken => Verdicts.Keys.Where(name => Verdicts[name] == VerdictKind.Violated);
 
     /// <summary>The scenario's own, and those that its family promises for the end of a simulated run.</summary>
     public Seq<Property> Properties => !Subject.Nodes.IsEmpty && Subject.Form.Test.Family is { } family
@@ -50,7 +51,7 @@ internal sealed record PlayedRoles(
             throw new BadInput($"{Scenario.Name} assumes synchronous rounds, which real nodes do not guarantee, so no spec can check it.");
         }
 
-        var asserted = Checkable(Verdicts.Keys.Where(name => Verdicts[name] is RunVerdict.Holds or RunVerdict.Broken));
+        var asserted = Checkable(Verdicts.Keys.Where(name => Verdicts[name] is VerdictKind.Holds or VerdictKind.Violated));
         if (asserted.Count == 0 && !Broken.Any()
             && (!Verdicts.IsEmpty || Checkable(Scenario.Properties.Select(own => own.Name)).Count == 0))
         {

@@ -1,10 +1,10 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Something that happened in a run that is saved as a spec. Labs and the playground describe their runs in these terms.</summary>
 /// <param name="At">In microseconds. It orders the steps, and a spec never waits for it.</param>
-internal abstract record PlayedStep(long At)
+public abstract record PlayedStep(long At)
 {
     /// <summary>Null for a command that only reads, or whose effect shows in the run's turns and faults.</summary>
     public static PlayedStep? OfCommand(long at, string palette, string command) => (palette, command) switch
@@ -18,21 +18,21 @@ internal abstract record PlayedStep(long At)
         _ => null,
     };
 
-    internal sealed record Fault(long At, FaultAction Action) : PlayedStep(At);
+    public sealed record Fault(long At, FaultAction Action) : PlayedStep(At);
 
     /// <summary>A node is told to leave. If it gets to its end, that is a <see cref="Fault"/>.</summary>
-    internal sealed record Leaving(long At) : PlayedStep(At);
+    public sealed record Leaving(long At) : PlayedStep(At);
 
     /// <summary>A role gets a message from outside. Its number is 0 if it cannot be answered.</summary>
-    internal sealed record Invoked(long At, Address Role, long Number, object Command, bool IsTyped) : PlayedStep(At);
+    public sealed record Invoked(long At, Address Role, long Number, object Command, bool IsTyped) : PlayedStep(At);
 
-    internal sealed record Completed(long At, Invoked Operation, Type? Reply) : PlayedStep(At);
+    public sealed record Completed(long At, Invoked Operation, Type? Reply) : PlayedStep(At);
 
-    internal sealed record Elected(long At, NodeId Leader) : PlayedStep(At);
+    public sealed record Elected(long At, NodeId Leader) : PlayedStep(At);
 
     /// <summary>The properties for which the run had evidence when its first fault came.</summary>
-    internal sealed record Reached(long At, Seq<string> Properties) : PlayedStep(At);
+    public sealed record Reached(long At, Seq<string> Properties) : PlayedStep(At);
 
     /// <summary>A step that no spec can take.</summary>
-    internal sealed record LeftOut(long At, string What) : PlayedStep(At);
+    public sealed record LeftOut(long At, string What) : PlayedStep(At);
 }

@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// Writes the steps of a run of roles. Real nodes elect other leaders and order messages differently, and the played code may have been

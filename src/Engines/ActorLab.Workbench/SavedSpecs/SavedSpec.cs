@@ -1,11 +1,11 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A played run as the source of a multi-node spec.</summary>
 /// <param name="Name">That of its class.</param>
 /// <param name="Text">Its source file.</param>
 /// <param name="LeftOut">The steps that it cannot express. Its first comment lists them too.</param>
 /// <param name="Xunit">What it is written for.</param>
-internal sealed record SavedSpec(string Name, string Text, List<string> LeftOut, XunitVersion Xunit)
+public sealed record SavedSpec(string Name, string Text, List<string> LeftOut, XunitVersion Xunit)
 {
     /// <summary>Among the sources, the project of an edited copy of one of the lab's algorithms.</summary>
     public const string EditedProject = "ActorLab.Edited.csproj";

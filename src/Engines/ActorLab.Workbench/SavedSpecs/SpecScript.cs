@@ -1,11 +1,10 @@
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The body of a saved spec while it is written. Steps of one node share a block, and a barrier follows each block.</summary>
-internal sealed class SpecScript(Set<NodeId> nodes)
+public sealed class SpecScript(Set<NodeId> nodes)
 {
     private const int MaxLines = 3_000;
 

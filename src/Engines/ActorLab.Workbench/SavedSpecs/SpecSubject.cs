@@ -1,12 +1,12 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The scenario that a spec runs. The test kit and the writer of specs find it by name in this one way.</summary>
 /// <param name="Form">Builds it.</param>
 /// <param name="Parameters">The values that were set.</param>
 /// <param name="Nodes">Those that a family needs; empty for a form, which takes any number.</param>
-internal sealed record SpecSubject(ClusterForm Form, Map<string, int> Parameters, Set<NodeId> Nodes)
+public sealed record SpecSubject(ClusterForm Form, Map<string, int> Parameters, Set<NodeId> Nodes)
 {
     public HistoryJudge? Judge =>
         Form.StorePaths.IsEmpty ? HistoryJudge.Of(Form.Test.GuaranteeOf(Parameters.ToDictionary())) : LinearizabilityJudge.OfStore;

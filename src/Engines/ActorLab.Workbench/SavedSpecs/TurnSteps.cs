@@ -1,9 +1,9 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Picks out of a run's turns what a spec needs: operations, their ends, and new leaders. Thread-safe.</summary>
-internal sealed class TurnSteps(ClusterForm form)
+public sealed class TurnSteps(ClusterForm form)
 {
     private const int MaxSteps = 20_000;
 

@@ -1,6 +1,6 @@
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A major version of xunit, and what a saved spec needs to run on it.</summary>
 /// <param name="Number">2 or 3.</param>
@@ -8,7 +8,7 @@ namespace ActorLab.Lab;
 /// <param name="Package">The package of xunit.</param>
 /// <param name="PackageVersion">Its version.</param>
 /// <param name="Namespaces">Those that a spec imports.</param>
-internal sealed record XunitVersion(string Number, string Kit, string Package, string PackageVersion, string[] Namespaces)
+public sealed record XunitVersion(string Number, string Kit, string Package, string PackageVersion, string[] Namespaces)
 {
     public static readonly XunitVersion Two = new("2", "ActorLab.Testing", "xunit", "2.9.3", ["Xunit", "Xunit.Abstractions"]);
     public static readonly XunitVersion Three = new("3", "ActorLab.Testing.Xunit3", "xunit.v3", "3.2.2", ["Xunit"]);

@@ -2,7 +2,7 @@ using System.Globalization;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What many runs say of a claim about all of them, for people and programs.</summary>
 internal static class EstimateText

@@ -1,10 +1,9 @@
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>How the simulator runs the scenarios of a family.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class FamilyRuns
 {
     /// <summary>The scenario's properties, the family's promises and its history judge, under users who ask until most of the quiet part is over.</summary>

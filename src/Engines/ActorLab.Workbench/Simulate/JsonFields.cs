@@ -1,10 +1,11 @@
 using System.Text.Json;
-using ActorLab.Console;
+using ActorLab.Checking;
+using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Looks into a file that may be JSON, to tell its kind. An editor may have put its keys in any order.</summary>
-internal static class JsonFields
+public static class JsonFields
 {
     private const int MaxTokenBytes = 64 << 20;
 
@@ -13,16 +14,16 @@ internal static class JsonFields
     /// <returns>The text of a field of the first object, empty for another value, and null if the field is not found.</returns>
     public static string? Find(Stream file, string name)
     {
-        using var text = new Utf8Stream(file);
-        var buffer = new byte[16 << 10];
+        using var text = new StrictTextReader(file);
+        var window = new TextWindow(text, MaxTokenBytes);
         var state = new JsonReaderState(Lenient);
-        var (filled, isNext) = (0, false);
+        var isNext = false;
         try
         {
-            while (text.Read(buffer.AsSpan(filled)) is > 0 and var count)
+            while (!window.IsLast)
             {
-                filled += count;
-                var reader = new Utf8JsonReader(buffer.AsSpan(0, filled), isFinalBlock: false, state);
+                window.Double();
+                var reader = new Utf8JsonReader(window.Bytes, isFinalBlock: false, state);
                 while (reader.Read())
                 {
                     if (isNext)
@@ -39,12 +40,7 @@ internal static class JsonFields
                 }
 
                 state = reader.CurrentState;
-                filled -= (int)reader.BytesConsumed;
-                buffer.AsSpan((int)reader.BytesConsumed, filled).CopyTo(buffer);
-                if (filled == buffer.Length && filled < MaxTokenBytes)
-                {
-                    Array.Resize(ref buffer, 2 * filled);
-                }
+                window.Skip((int)reader.BytesConsumed);
             }
         }
         catch (Exception e) when (e is JsonException or FormatException or InvalidOperationException)

@@ -1,7 +1,7 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// What long runs have set unless somebody says otherwise. A server that restarts applies its log anew from its last snapshot: without

@@ -2,10 +2,10 @@ using ActorLab.Core;
 using ActorLab.Core.Figures;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What is kept of a run beside its result.</summary>
-internal enum RunSight
+public enum RunSight
 {
     /// <summary>Nothing, not even the trace.</summary>
     Result,
@@ -26,7 +26,7 @@ internal enum RunSight
 /// <param name="Result">With its trace.</param>
 /// <param name="Turns">In the order of the trace, each with the states before and after; empty where only marks are kept.</param>
 /// <param name="Broken">The world in which a claim was false; null where none was that speaks of a world.</param>
-internal sealed record RecordedRun(
+public sealed record RecordedRun(
     Scenario Scenario, Seq<Property> Properties, SimulationResult Result, IReadOnlyList<TurnSeen> Turns, PictureWorld? Broken)
 {
     public List<UndoneTurns> Undone { get; init; } = [];

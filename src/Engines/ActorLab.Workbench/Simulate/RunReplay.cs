@@ -5,7 +5,7 @@ using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab replay</c> of a run: runs it again, checks that it is the same, and steps through it.</summary>
 internal static class RunReplay

@@ -2,7 +2,7 @@ using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Shows a run event by event.</summary>
 internal sealed class RunStepper(RecordedRun run, IRenderer renderer)

@@ -1,7 +1,7 @@
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The story of a simulated run, which its file keeps.</summary>
 internal static class RunStory

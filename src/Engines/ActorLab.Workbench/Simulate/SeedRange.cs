@@ -3,10 +3,10 @@ using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Consecutive runs from the request's seed on. The fault plan travels as the text of its file.</summary>
-internal sealed record SeedRange(SimulationRequest Request, string? Plan, int Count)
+public sealed record SeedRange(SimulationRequest Request, string? Plan, int Count)
 {
     /// <summary>Even if all of them fail, their reasons fit into one reply.</summary>
     public const int MaxCount = 2_000;
@@ -18,7 +18,7 @@ internal sealed record SeedRange(SimulationRequest Request, string? Plan, int Co
     {
         if (Count is < 1 or > MaxCount)
         {
-            throw new BadInput($"A job has 1 to {MaxCount} seeds.");
+            throw new BadInput($"A job has 1 to {MaxCount} runs.");
         }
 
         var (scenario, options) = (Request with { Plan = Plan is null ? null : FaultJson.Read(Plan) }).Build(algorithms);

@@ -1,14 +1,15 @@
 using System.CommandLine;
 using System.Diagnostics;
+using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab simulate NAME</c>: the mode of that command for scenarios of roles.</summary>
-internal static class SimulateCommand
+public static class SimulateCommand
 {
     private const long MostBytesOfPlan = 16 << 20;
 
@@ -19,7 +20,7 @@ internal static class SimulateCommand
     private static readonly Option<IReadOnlyDictionary<string, string>> Set = Switches.Pairs("--set", "Parameters, such as servers=5");
     private static readonly Option<string> Seed = RunSwitches.Seed("Determines every random choice");
     private static readonly Option<string> Time = Switches.Text("--time", "How long a run lasts, in virtual time", "TIME", "1m");
-    private static readonly Option<string> Quiet = Switches.Text("--quiet", "The fault-free period at the end, in which temporal properties must come true; 10s or half of the time if not given", "TIME", "usual");
+    private static readonly Option<string> Quiet = Switches.Text("--quiet", "The fault-free period at the end, in which liveness properties must come true; 10s or half of the time if not given", "TIME", "usual");
     private static readonly Option<string> Faults = Switches.Text("--faults", "all, none, or names with optional rates such as drop=0.05,crash=2s", "LIST", "none");
     private static readonly Option<string> Plan = Switches.Text("--plan", "A fault plan as JSON: partitions, message faults and a schedule", "FILE", "none");
     private static readonly Option<int?> Runs = RunSwitches.RunsIfGiven("How many runs, in parallel, starting from this seed; one if not given");
@@ -93,7 +94,7 @@ internal static class SimulateCommand
             name, LongRuns.With(family, values, time), seed, time, quiet, parsed.GetRequiredValue(Faults), plan);
     }
 
-    internal static FaultPlan PlanIn(string path)
+    public static FaultPlan PlanIn(string path)
     {
         try
         {
@@ -126,12 +127,12 @@ internal sealed class SimulateJob(
         {
             var kept = result.Violation.Property == SimulationRun.Determinism ? null // it would take other steps
                 : Keep(Shrunk(request.Seed) ?? (SimulationFile.Of(algorithms, request, result), "The run"));
-            view.End(request, scenario, result, kept, RunVerdict.Broken);
-            return RunVerdict.Broken.ToExitCode();
+            view.End(request, scenario, result, kept, VerdictKind.Violated);
+            return VerdictKind.Violated.ToExitCode();
         }
 
         var isWhole = !stopped.IsCancellationRequested;
-        var verdict = isWhole && Undecided.Of(scenario, result).IsEmpty ? RunVerdict.Holds : RunVerdict.Undecided;
+        var verdict = isWhole && Undecided.Of(scenario, result).IsEmpty ? VerdictKind.Holds : VerdictKind.Undecided;
         var saved = file is not null && isWhole ? Keep((SimulationFile.Of(algorithms, request, result), "The run")) : null;
         view.End(request, scenario, result, saved, verdict);
         return verdict.ToExitCode();
@@ -148,9 +149,9 @@ internal sealed class SimulateJob(
             kept = Shrunk(Earliest(summary.Failures)) is { } shrunk ? Keep(shrunk) : null;
         }
 
-        var verdict = !summary.Failures.IsEmpty || summary.Estimates.Any(estimate => estimate.Holds == false) ? RunVerdict.Broken
-            : summary.Runs < runs || !Undecided.Of(scenario, summary).IsEmpty ? RunVerdict.Undecided
-            : RunVerdict.Holds;
+        var verdict = !summary.Failures.IsEmpty || summary.Estimates.Any(estimate => estimate.Holds == false) ? VerdictKind.Violated
+            : summary.Runs < runs || !Undecided.Of(scenario, summary).IsEmpty ? VerdictKind.Undecided
+            : VerdictKind.Holds;
         view.End(request, scenario, options, summary, kept, verdict);
         return verdict.ToExitCode();
     }

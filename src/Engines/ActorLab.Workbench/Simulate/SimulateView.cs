@@ -1,13 +1,14 @@
 using System.Globalization;
 using System.Text.Json;
+using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A simulation as people and programs read it.</summary>
-internal sealed class SimulateView(IRenderer renderer, bool json)
+public sealed class SimulateView(IRenderer renderer, bool json)
 {
     private static readonly TimeSpan LivePause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan LinePause = TimeSpan.FromSeconds(10);
@@ -22,7 +23,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
     {
         foreach (var family in algorithms.Families)
         {
-            renderer.Show(new Output.Line([Cell.Strong(family.Name), $"  {family.Summary}"]));
+            renderer.Show(new Output.Line([Cell.Strong(algorithms.FullName(family.Name)), $"  {family.Summary}"]));
             renderer.ShowLines(family.Parameters.Select(GivenValues.HelpOf));
         }
     }
@@ -60,16 +61,16 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
         Clear();
         var violation = result.Violation;
         renderer.Show(new Output.Table(
-            ["property", "verdict", "claim"],
+            ["property", "verdict", "meaning"],
             [
                 .. result.Verdicts.Zip(PropertiesOf(scenario, options), (verdict, property) => new Cell[]
                 {
                     Cell.Strong(verdict.Property),
-                    property is Property.OfRuns claim ? EstimateText.WordOf(claim, result) : CellOf(verdict.Finding),
+                    property is Property.OfRuns claim ? EstimateText.WordOf(claim, result) : CellOf(verdict.Kind),
                     property.Claim,
                 }),
                 .. violation is not null && IsNoProperty(scenario, options, violation.Property)
-                    ? [[Cell.Strong(NameOf(violation.Property)), CellOf(Finding.Violated), violation.Reason]]
+                    ? [[Cell.Strong(NameOf(violation.Property)), CellOf(VerdictKind.Violated), violation.Reason]]
                     : Array.Empty<Cell[]>(),
             ]));
         if (violation is not null)
@@ -84,7 +85,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
             Warn(Undecided.Untested(properties, untested));
             Warn(Undecided.Of(scenario, result));
             if (result.Ending == Ending.TimeIsUp
-                && Undecided.LeftOut(properties, options, name => result.FindingOf(name) != Finding.NotJudged || untested.Contains(name))
+                && Undecided.LeftOut(properties, options, name => result.FindingOf(name) != VerdictKind.NotJudged || untested.Contains(name))
                     is { } leftOut)
             {
                 renderer.Show(new Output.Line([leftOut]));
@@ -111,7 +112,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
     {
         Clear();
         renderer.Show(new Output.Table(
-            ["property", "verdict", "claim"],
+            ["property", "verdict", "meaning"],
             [
                 .. PropertiesOf(scenario, options).Select(property => new Cell[] { Cell.Strong(property.Name), CellOf(property, summary), property.Claim }),
                 .. summary.Failures.Where(failure => IsNoProperty(scenario, options, failure.Property))
@@ -124,7 +125,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
         renderer.ShowLines(summary.Failures.Take(10).Select(failure => $"seed {failure.Seed}: {failure.Reason}"), Tone.Bad);
         if (summary.Failures.Count > 10)
         {
-            renderer.Show(new Output.Line([$"and {summary.Failures.Count - 10} more {(summary.Failures.Count == 11 ? "seed" : "seeds")}"]));
+            renderer.Show(new Output.Line([$"and {summary.Failures.Count - 10} more {(summary.Failures.Count == 11 ? "run" : "runs")}"]));
         }
 
         renderer.Show(new Output.Line([
@@ -134,7 +135,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
             + $"{(summary.Completed is { } completed ? $" ({Number(completed)} completed)" : "")}, {Counted.Of(summary.Crashes, "crash", "crashes")}, {Counted.Of(summary.Partitions, "partition")}"]));
         if (summary.Outside > 0 && summary.Outside < summary.Runs)
         {
-            renderer.Show(new Output.Line([Cell.Warn($"In {Counted.Of(summary.Outside, "run")} it was no longer true that {scenario.Assumption!.Claim}: nothing is judged there.")]));
+            renderer.Show(new Output.Line([Cell.Warn($"In {Counted.Of(summary.Outside, "run")} it was no longer true that {scenario.Assumption!.Claim}: nothing is checked there.")]));
         }
 
         renderer.ShowLines(summary.Estimates.Select(EstimateText.SentenceOf));
@@ -183,7 +184,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
         renderer.Show(new Output.Error(sentence));
     }
 
-    public void End(SimulationRequest request, Scenario scenario, SimulationResult result, string? file, RunVerdict verdict) => Write(new
+    public void End(SimulationRequest request, Scenario scenario, SimulationResult result, string? file, VerdictKind verdict) => Write(new
     {
         request.Name,
         request.Seed,
@@ -191,7 +192,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
         result.Turns,
         TraceHash = result.TraceHash.ToString("x32", CultureInfo.InvariantCulture),
         Counts = result.Counts,
-        Properties = result.Verdicts.Select(one => new { Name = one.Property, Verdict = WordOf(one.Finding) }).ToArray(),
+        Properties = result.Verdicts.Select(one => new { Name = one.Property, Verdict = WordOf(one.Kind) }).ToArray(),
         Violation = result.Violation?.ToString(),
         Undecided = Undecided.Of(scenario, result).ToArray(),
         File = file,
@@ -201,7 +202,7 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
 
     public void End(
         SimulationRequest request, Scenario scenario, SimulationOptions options, SimulationSummary summary, string? file,
-        RunVerdict verdict) => Write(new
+        VerdictKind verdict) => Write(new
         {
             request.Name,
             request.Seed,
@@ -254,19 +255,19 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
     public static string NameOf(string? violated) => violated switch
     {
         nameof(InvariantViolation) => "a role's assertion",
-        "History" => "the history's own claim",
+        "History" => "the history's own check",
         SimulationRun.Determinism => "roles are deterministic",
         _ => $"an exception in a role ({violated})",
     };
 
-    public static Cell CellOf(Finding finding) => new(WordOf(finding), finding.ToVerdict().ToTone());
+    public static Cell CellOf(VerdictKind finding) => new(WordOf(finding), finding.ToTone());
 
-    public static string WordOf(Finding finding) => finding switch
+    public static string WordOf(VerdictKind finding) => finding switch
     {
-        Finding.Held => "held",
-        Finding.Violated => "violated",
-        Finding.Reached => "reached",
-        Finding.NotReached => "not reached",
+        VerdictKind.Holds => "held",
+        VerdictKind.Violated => "violated",
+        VerdictKind.Reached => "reached",
+        VerdictKind.NeverReached => "not reached",
         _ => "not judged",
     };
 
@@ -281,9 +282,9 @@ internal sealed class SimulateView(IRenderer renderer, bool json)
                 : Cell.Warn("not reached"),
             Property.OfRuns => EstimateText.CellOf(summary.Estimates.First(estimate => estimate.Property == property)),
             _ when broken > 0 => Cell.Bad($"violated in {Number(broken)}"),
-            _ when held == 0 => CellOf(Finding.NotJudged),
+            _ when held == 0 => CellOf(VerdictKind.NotJudged),
             _ when held < summary.Runs => Cell.Warn($"held in {Number(held)}, not judged in {Number(summary.Runs - held)}"),
-            _ => CellOf(Finding.Held),
+            _ => CellOf(VerdictKind.Holds),
         };
     }
 

@@ -5,7 +5,7 @@ using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A claim that a run broke, in a file.</summary>
 /// <param name="Property">Which one.</param>
@@ -13,7 +13,6 @@ namespace ActorLab.Lab;
 /// <param name="At">Virtual time.</param>
 /// <param name="Event">The event of the trace after which it was broken.</param>
 /// <param name="Where">Whose turn broke it; null where it was no turn.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record BrokenClaim(string Property, string Reason, TimeSpan At, long Event, Address? Where);
 
 /// <summary>A run of the simulator in a file.</summary>
@@ -29,7 +28,6 @@ public sealed record BrokenClaim(string Property, string Reason, TimeSpan At, lo
 /// <param name="Turns">Of the run.</param>
 /// <param name="Exit">The exit code of the simulation.</param>
 /// <param name="Story">What happened, for versions that can no longer replay it; null in files of releases that did not keep it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SimulationFile(
     string Kind, int Format, string Build, SimulationRequest Request, Decisions? Decisions, TimeSpan Time, TimeSpan Quiet,
     BrokenClaim? Violation, string TraceHash, long Turns, int Exit, RecordedStory? Story = null)
@@ -45,21 +43,12 @@ public sealed record SimulationFile(
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
-    /// <inheritdoc cref="ReplayFile.ThisBuild" />
-    public static string ThisBuild => ProgramDefaults.Algorithms.SimulatorBuild;
-
     /// <summary>A run that the seed decides.</summary>
-    public static SimulationFile Of(SimulationRequest request, SimulationResult result) => Of(ProgramDefaults.Algorithms, request, result);
-
-    /// <inheritdoc cref="Of(SimulationRequest, SimulationResult)" />
     internal static SimulationFile Of(AlgorithmSet algorithms, SimulationRequest request, SimulationResult result) =>
         Of(algorithms, request, result, null, request.Time, request.Quiet);
 
     /// <summary>A run that was shrunk.</summary>
-    public static SimulationFile Of(SimulationRequest request, ShrinkResult shrunk) => Of(ProgramDefaults.Algorithms, request, shrunk);
-
-    /// <inheritdoc cref="Of(SimulationRequest, ShrinkResult)" />
-    internal static SimulationFile Of(AlgorithmSet algorithms, SimulationRequest request, ShrinkResult shrunk) =>
+    public static SimulationFile Of(AlgorithmSet algorithms, SimulationRequest request, ShrinkResult shrunk) =>
         Of(algorithms, request, shrunk.Result, shrunk.Options.Replay, shrunk.Options.VirtualTime, shrunk.Options.Quiet);
 
     /// <summary>Whether a file holds a run, rather than a counterexample of the model checker.</summary>
@@ -84,10 +73,7 @@ public sealed record SimulationFile(
 
     /// <summary>The scenario and the options with which it runs again.</summary>
     /// <exception cref="BadInput">The request in it makes no sense to this build.</exception>
-    public (Scenario Scenario, SimulationOptions Options) Rebuild() => Rebuild(ProgramDefaults.Algorithms);
-
-    /// <inheritdoc cref="Rebuild()" />
-    internal (Scenario Scenario, SimulationOptions Options) Rebuild(AlgorithmSet algorithms)
+    public (Scenario Scenario, SimulationOptions Options) Rebuild(AlgorithmSet algorithms)
     {
         var (scenario, options) = Request.Build(algorithms);
         return (scenario, Decisions is null
@@ -96,10 +82,7 @@ public sealed record SimulationFile(
     }
 
     /// <summary>The same run with its story, for which it runs once more.</summary>
-    public SimulationFile WithStory() => WithStory(ProgramDefaults.Algorithms);
-
-    /// <inheritdoc cref="WithStory()" />
-    internal SimulationFile WithStory(AlgorithmSet algorithms) => this with { Story = RunStory.Of(algorithms, this) };
+    public SimulationFile WithStory(AlgorithmSet algorithms) => this with { Story = RunStory.Of(algorithms, this) };
 
     /// <summary>Writes it whole or not at all.</summary>
     /// <param name="path">Where to.</param>

@@ -1,10 +1,10 @@
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A run of the simulator as a picture.</summary>
-internal static class SimulationPicture
+public static class SimulationPicture
 {
     /// <summary>What a watched run shows.</summary>
     /// <param name="run">The run.</param>

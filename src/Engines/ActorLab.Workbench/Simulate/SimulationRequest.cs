@@ -2,7 +2,7 @@ using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What was asked to be simulated. The same build and request give the same run.</summary>
 /// <param name="Name">Of the scenario.</param>
@@ -12,23 +12,19 @@ namespace ActorLab.Lab;
 /// <param name="Quiet">The part of that at its end without faults.</param>
 /// <param name="Faults">As given: see <see cref="FaultList"/>.</param>
 /// <param name="Plan">Faults as data, beside the random ones; null for none.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SimulationRequest(
     string Name, IReadOnlyDictionary<string, int> Values, long Seed, TimeSpan Time, TimeSpan Quiet, string Faults, FaultPlan? Plan)
 {
     /// <summary>The scenario, and how it is run.</summary>
     /// <exception cref="BadInput">It makes no sense.</exception>
-    public (Scenario Scenario, SimulationOptions Options) Build() => Build(ProgramDefaults.Algorithms);
-
-    /// <inheritdoc cref="Build()" />
-    internal (Scenario Scenario, SimulationOptions Options) Build(AlgorithmSet algorithms)
+    public (Scenario Scenario, SimulationOptions Options) Build(AlgorithmSet algorithms)
     {
         var family = algorithms.Family(Name);
         var arguments = CheckFamily.ArgumentsOf(Name, family.Parameters, Values);
         return BadInputs.FromFormatOrArgument(() =>
         {
             var scenario = family.Build(arguments);
-            return DerivedCodec.WhyNot(scenario) is { } sentence
+            return scenario.WhyNotEncodable() is { } sentence
                 ? throw new BadInput(sentence)
                 : (scenario, OptionsFor(algorithms, family, scenario, arguments));
         });

@@ -1,8 +1,9 @@
 using System.Globalization;
+using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>What was to be judged and could not: a sentence for each, with what to do about it. None where all was judged.</summary>
 internal static class Undecided
@@ -11,15 +12,16 @@ internal static class Undecided
     public static Seq<string> Of(Scenario scenario, SimulationResult result) =>
         result.Violation is not null ? []
         : result.Ending == Ending.OutsideAssumption
-            ? [$"Nothing was judged: after {Seconds(result.VirtualTime)} it was no longer true that {scenario.Assumption!.Claim}. Try another --seed."]
+            ? [$"Nothing was checked: after {Seconds(result.VirtualTime)} it was no longer true that {scenario.Assumption!.Claim}. Try another --seed."]
         : [.. result.Verdicts.Where(verdict => verdict.Doubt is not null).Select(verdict => Sentence(verdict.Property, verdict.Doubt!)),
             .. NothingTested(
-                result.Verdicts.Any(verdict => verdict.IsVacuous), result.Verdicts.Any(verdict => verdict.Finding == Finding.Held))];
+                result.Verdicts.Any(verdict => verdict.IsVacuous), result.Verdicts.Any(verdict => verdict.Kind == VerdictKind.Holds))];
 
     /// <summary>Of many runs. Those that left the scenario's assumption count only where all did.</summary>
     public static Seq<string> Of(Scenario scenario, SimulationSummary summary) =>
         summary.Runs > 0 && summary.Outside == summary.Runs
-            ? [$"Nothing was judged: every run broke the assumption that {scenario.Assumption!.Claim}. Try another --seed, or more --runs."]
+            ? [$"Nothing was checked: every run broke the assumption that {scenario.Assumption!.Claim}. "
+                + "Try another --seed, or more --runs."]
             : [.. summary.Doubts.Select(doubt => Sentence(doubt.Property, doubt.Reason, $" in {Counted.Of(doubt.Runs, "run")}, such as seed {doubt.Seed}")),
                 .. NothingTested(summary.WithoutEvidence.Any(), summary.HasAnyHeld),
                 .. summary.Estimates.Select(EstimateText.UndecidedOf).OfType<string>()];
@@ -42,12 +44,12 @@ internal static class Undecided
             : $"Left out: {string.Join(", ", names)}. "
             + (options.Quiet > TimeSpan.Zero
                 ? "Nothing here tested that, or no run can tell; lab check can."
-                : "Liveness is judged in the quiet part of a run, and --quiet 0 leaves none.");
+                : "Liveness is checked in the quiet part of a run, and --quiet 0 leaves none.");
     }
 
     private static string Sentence(string property, string reason, string where = "") =>
         $"{property} was not judged{where}: {char.ToLowerInvariant(reason[0])}{reason[1..].TrimEnd('.')}. "
-        + (reason == Simulation.Verdict.TooShort ? "Try a longer --time." : "A shorter --time leaves less to judge.");
+        + (reason == Simulation.Verdict.TooShort ? "Try a longer --time." : "A shorter --time leaves less to check.");
 
     private static Seq<string> NothingTested(bool isAnyUntested, bool hasAnyHeld) =>
         isAnyUntested && !hasAnyHeld ? ["No property was tested. Try a longer --time, or fewer --faults."] : [];

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Writes and reads the stories in files: compressed, and of bounded size however long the run was.</summary>
 internal static class KeptStory
@@ -38,7 +38,7 @@ internal static class KeptStory
     /// <exception cref="BadInput">It is damaged.</exception>
     public static Picture PictureOf(RecordedStory story, string name)
     {
-        var what = $"The story in {name}";
+        var what = $"The trace in {name}";
         if (story is not { Words: not null, Picture: not null })
         {
             throw new BadInput($"{what} lacks its text or its picture.");
@@ -54,7 +54,7 @@ internal static class KeptStory
                 size += line.Length;
                 if (size > MaxBytes)
                 {
-                    throw new BadInput($"{what} is longer than a story can be.");
+                    throw new BadInput($"{what} is longer than a trace can be.");
                 }
 
                 lines.Add((lines.Count + 1, JsonNode.Parse(line) as JsonObject ?? throw new JsonException("a line is not an object.")));

@@ -3,7 +3,7 @@ using System.Globalization;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A run does not replay as it was recorded. The message is half a sentence that says where it differs.</summary>
 internal sealed class TakesOtherSteps(string where) : Exception(where)

@@ -1,14 +1,15 @@
+using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The verdict on one property.</summary>
-internal interface IVerdictRow
+public interface IVerdictRow
 {
     string Name { get; }
 
-    RunVerdict Verdict { get; }
+    VerdictKind Verdict { get; }
 
     /// <summary>Since when, in microseconds; 0 if no time applies.</summary>
     long At { get; }
@@ -17,7 +18,7 @@ internal interface IVerdictRow
 }
 
 /// <summary>What <c>live verdict</c> prints and how it ends, in a lab and in the playground.</summary>
-internal static class VerdictTable
+public static class VerdictTable
 {
     /// <param name="c">The command.</param>
     /// <param name="verdicts">One for each property.</param>
@@ -27,16 +28,16 @@ internal static class VerdictTable
     {
         c.Table(["property", "verdict", "why"], verdicts.Select(one => new[] { Cell.Strong(one.Name), WordsOf(one), one.Sentence }));
         c.Conclude(verdicts.Select(one => one.Verdict).Worst().ToWord());
-        if (verdicts.MaxBy(one => one.Verdict) is { Verdict: not RunVerdict.Holds } worst)
+        if (verdicts.MaxBy(one => one.Verdict) is { Verdict: not VerdictKind.Holds } worst)
         {
             throw new CommandFailed($"{worst.Name} is {WordsOf(worst).Text}.");
         }
 
         Cell WordsOf(IVerdictRow verdict) => verdict.Verdict switch
         {
-            RunVerdict.Holds => Cell.Good("holds"),
-            RunVerdict.Broken => Cell.Bad($"broken{Since(verdict)}"),
-            RunVerdict.Undecided => Cell.Warn($"not judged{Since(verdict)}"),
+            VerdictKind.Holds => Cell.Good("holds"),
+            VerdictKind.Violated => Cell.Bad($"broken{Since(verdict)}"),
+            VerdictKind.Undecided => Cell.Warn($"not judged{Since(verdict)}"),
             _ => Cell.Dim("not judged"),
         };
 

@@ -1,7 +1,7 @@
 using ActorLab.Algorithms.BenOr;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.BenOr;
 

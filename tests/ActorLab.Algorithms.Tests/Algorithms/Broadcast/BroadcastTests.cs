@@ -1,8 +1,8 @@
 using ActorLab.Algorithms.Broadcast;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Broadcast;
 
@@ -47,7 +47,7 @@ public sealed class BroadcastTests
         {
             var run = Simulator.Run(scenario, options with { Seed = seed });
             Assert.Null(run.Violation);
-            Assert.Equal(Finding.Held, run.FindingOf("Validity"));
+            Assert.Equal(VerdictKind.Holds, run.FindingOf("Validity"));
         });
     }
 

@@ -246,9 +246,9 @@ public sealed class CampTests(ITestOutputHelper output)
         {
             Properties = [.. scenario.Properties.Where(property => property is not Property.Temporal)],
         }, new CheckOptions { MaxStates = 1_000_000 });
-        output.WriteLine($"{result.Distinct} worlds, {result.Elapsed.TotalSeconds:F1} s");
+        output.WriteLine($"{result.Distinct} states, {result.Elapsed.TotalSeconds:F1} s");
         Assert.Null(result.Failure);
-        Assert.True(result.Complete, $"more than {result.Distinct} worlds");
+        Assert.True(result.Complete, $"more than {result.Distinct} states");
         Assert.DoesNotContain(result.Verdicts, verdict => verdict.Kind == VerdictKind.Violated);
         Assert.Equal(VerdictKind.Reached, result["Is Fought"].Kind);
     }

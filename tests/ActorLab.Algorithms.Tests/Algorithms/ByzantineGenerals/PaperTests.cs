@@ -100,7 +100,7 @@ public sealed class PaperTests(ITestOutputHelper output)
         var result = ModelChecker.Check(GeneralsScenario.Of(new GeneralsOptions(
             n, m, row.TryGetProperty("traitors", out _) ? Number(row, "traitors") : m, (TraitorPlacement)placement,
             new Lies(MaySayNothing: false, KeepsFaces: m > 1))));
-        output.WriteLine($"n={n} m={m} placement={placement}: {result.Distinct} worlds, {result.Elapsed.TotalSeconds:F1} s");
+        output.WriteLine($"n={n} m={m} placement={placement}: {result.Distinct} states, {result.Elapsed.TotalSeconds:F1} s");
         Assert.Equal(broken == "", result.Passed);
         Assert.Equal(broken, string.Join(
             ' ', result.Verdicts.Where(v => v.Kind == VerdictKind.Violated).Select(v => v.Property.Name)));

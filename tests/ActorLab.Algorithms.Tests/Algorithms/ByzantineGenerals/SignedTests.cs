@@ -127,12 +127,12 @@ public sealed class SignedTests(ITestOutputHelper output)
     public void Every_lie_that_signatures_leave(int n, int m, int traitors, int placement, string broken, int? distinct)
     {
         var result = ModelChecker.Check(SignedScenario.Of(new GeneralsOptions(n, m, traitors, (TraitorPlacement)placement), mayForge: n == 3));
-        output.WriteLine($"n={n} m={m} traitors={traitors}: {result.Distinct} worlds, {result.Elapsed.TotalSeconds:F1} s");
+        output.WriteLine($"n={n} m={m} traitors={traitors}: {result.Distinct} states, {result.Elapsed.TotalSeconds:F1} s");
         Assert.Null(result.Failure);
         Assert.Equal(broken, string.Join(
             ' ', result.Verdicts.Where(v => v.Kind == VerdictKind.Violated).Select(v => v.Property.Name)));
         Assert.Equal(broken == "", result.Passed);
-        Assert.True(distinct is null || distinct == result.Distinct, $"{result.Distinct} worlds"); // Pinned where all are explored.
+        Assert.True(distinct is null || distinct == result.Distinct, $"{result.Distinct} states"); // Pinned where all are explored.
     }
 
     [Fact]

@@ -3,8 +3,8 @@ using ActorLab.Algorithms.King;
 using ActorLab.Algorithms.Meetings;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.King;
 
@@ -49,11 +49,11 @@ public sealed class KingTests
     {
         var lossy = Enumerable.Range(1, 50).Select(seed => Run("inputs=0,1,1,0", new FaultOptions { Loss = 0.3 }, seed))
             .First(run => run.History.Operations[0].Reply is Minutes { IsComplete: true, Tally.HasAgreement: false });
-        Assert.Equal([Finding.NotJudged, Finding.NotJudged], lossy.Verdicts.Select(verdict => verdict.Finding));
+        Assert.Equal([VerdictKind.NotJudged, VerdictKind.NotJudged], lossy.Verdicts.Select(verdict => verdict.Kind));
         Assert.Null(AgreementIn(lossy));
 
         var calm = Run("inputs=0,1,1,0", FaultOptions.None);
-        Assert.Equal([Finding.Held, Finding.Held], calm.Verdicts.Select(verdict => verdict.Finding));
+        Assert.Equal([VerdictKind.Holds, VerdictKind.Holds], calm.Verdicts.Select(verdict => verdict.Kind));
         Assert.True(AgreementIn(calm));
 
         static bool? AgreementIn(SimulationResult run) =>

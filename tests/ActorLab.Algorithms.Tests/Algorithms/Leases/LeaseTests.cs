@@ -1,8 +1,8 @@
 using ActorLab.Algorithms.Leases;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 using static ActorLab.Algorithms.Leases.LeaseMessage;
 
 namespace ActorLab.Tests.Leases;

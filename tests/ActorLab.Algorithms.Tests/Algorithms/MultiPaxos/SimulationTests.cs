@@ -1,7 +1,7 @@
 using ActorLab.Algorithms.MultiPaxos;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 using Xunit.Abstractions;
 
 namespace ActorLab.Tests.MultiPaxos;

@@ -1,4 +1,5 @@
 using ActorLab.Algorithms.Raft;
+using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
@@ -16,8 +17,8 @@ public sealed class RaftLivenessTests
     {
         var given = parameters.Split(' ').Select(parameter => parameter.Split('=')).Select(pair => (pair[0], int.Parse(pair[1]))).ToArray();
         var result = Run(RaftScenario.Family.With(given));
-        Assert.All(RaftLiveness.All, property => Assert.Equal(Finding.Held, result.FindingOf(property.Name)));
-        Assert.Equal(Finding.Reached, result.FindingOf(RaftProperties.EntryCommitted.Name));
+        Assert.All(RaftLiveness.All, property => Assert.Equal(VerdictKind.Holds, result.FindingOf(property.Name)));
+        Assert.Equal(VerdictKind.Reached, result.FindingOf(RaftProperties.EntryCommitted.Name));
     }
 
     [Fact]
@@ -29,7 +30,7 @@ public sealed class RaftLivenessTests
             ElectionTimeoutLatest = TimeSpan.FromHours(2),
         };
         var result = Run(RaftScenario.Of(3, never));
-        Assert.All(RaftLiveness.All, property => Assert.Equal(Finding.Violated, result.FindingOf(property.Name)));
+        Assert.All(RaftLiveness.All, property => Assert.Equal(VerdictKind.Violated, result.FindingOf(property.Name)));
     }
 
     private static SimulationResult Run(Scenario scenario) => Simulator.Run(scenario, new SimulationOptions

@@ -2,8 +2,8 @@ using ActorLab.Algorithms.Quorum;
 using ActorLab.Algorithms.Sessions;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Sessions;
 

@@ -3,8 +3,8 @@ using ActorLab.Algorithms.Meetings;
 using ActorLab.Algorithms.SharedCoin;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.SharedCoin;
 

@@ -2,8 +2,8 @@ using ActorLab.Algorithms.Paxos;
 using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Tests.Mutants;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 using Xunit.Abstractions;
 
 namespace ActorLab.Tests.Paxos;

@@ -1,8 +1,8 @@
 using ActorLab.Algorithms.ThreePhase;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.ThreePhase;
 

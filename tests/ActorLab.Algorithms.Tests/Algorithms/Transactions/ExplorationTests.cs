@@ -1,8 +1,8 @@
 using ActorLab.Algorithms.Transactions;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 using Xunit.Abstractions;
 
 namespace ActorLab.Tests.Transactions;

@@ -1,8 +1,8 @@
 using ActorLab.Algorithms.TwoGenerals;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.TwoGenerals;
 
@@ -45,7 +45,7 @@ public sealed class TwoGeneralsTests
         {
             var run = Simulator.Run(scenario, options with { Seed = seed });
             Assert.Null(run.Violation);
-            Assert.Equal(Finding.Held, run.FindingOf("One Risk"));
+            Assert.Equal(VerdictKind.Holds, run.FindingOf("One Risk"));
         });
     }
 

@@ -20,7 +20,7 @@ public sealed class CheckerTests(ITestOutputHelper output)
     public void Every_reachable_world_is_safe_and_every_fair_behaviour_ends(string values, int distinct)
     {
         var result = ModelChecker.Check(Family(values));
-        output.WriteLine($"{values}: {result.Distinct:N0} worlds, {result.Elapsed} and {result.TemporalElapsed}");
+        output.WriteLine($"{values}: {result.Distinct:N0} states, {result.Elapsed} and {result.TemporalElapsed}");
         Assert.Null(result.Failure);
         Assert.All(result.Verdicts, verdict => Assert.True(
             verdict.Kind is VerdictKind.Holds or VerdictKind.Reached, $"{verdict.Property.Name}: {verdict.Kind} {verdict.Story}"));

@@ -2,7 +2,8 @@ using System.IO.Compression;
 using System.Text;
 using ActorLab.Checking;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Linearizability;
 
@@ -164,7 +165,7 @@ public sealed class HistoryFormatTests : IDisposable
         foreach (var encoding in (Encoding[])[Encoding.UTF8, Encoding.Unicode, Encoding.BigEndianUnicode])
         {
             File.WriteAllText(_file, text, encoding);
-            Assert.Equal(LinearizabilityVerdict.NotLinearizable, Verdict("register"));
+            Assert.Equal(VerdictKind.Violated, Verdict("register"));
         }
 
         File.WriteAllText(_file, text, Encoding.Latin1);
@@ -174,7 +175,7 @@ public sealed class HistoryFormatTests : IDisposable
             packed.Write(Encoding.UTF8.GetBytes(text));
         }
 
-        Assert.Equal(LinearizabilityVerdict.NotLinearizable, Verdict("register"));
+        Assert.Equal(VerdictKind.Violated, Verdict("register"));
     }
 
     [Fact]
@@ -183,7 +184,7 @@ public sealed class HistoryFormatTests : IDisposable
         var text = "{:process 1, :type :invoke, :f :read}\n{:process 1, :type :ok, :f :read, :value 0}";
         Assert.False(IsLinearizable(text, "register"));
         Assert.Equal(
-            LinearizabilityVerdict.Linearizable, LinearizabilityChecker.Check(Load("register").History, HistoryFile.ModelNamed("register", "0")).Verdict);
+            VerdictKind.Holds, LinearizabilityChecker.Check(Load("register").History, HistoryFile.ModelNamed("register", "0")).Verdict);
         Assert.Equal("--initial is for register and cas-register: mutex begins as its model says.", Assert.Throws<BadInput>(() => HistoryFile.ModelNamed("mutex", "0")).Message);
     }
 
@@ -192,23 +193,24 @@ public sealed class HistoryFormatTests : IDisposable
     public void Reading_ends_at_the_limit()
     {
         var line = Encoding.UTF8.GetBytes("{:process 0, :type :invoke, :f :read}{:process 0, :type :ok, :f :read}\n");
-        var events = HistoryText.Read(new Utf8Stream(new Endless(line), 1 << 20), "edn");
-        Assert.EndsWith("the text is longer than 1 MiB.", Assert.Throws<FormatException>(() => events.Count()).Message, StringComparison.Ordinal);
-        var endless = HistoryText.Read(new Endless([(byte)'x']), "edn");
+        var events = HistoryText.Read(new StrictTextReader(new Endless(line), 1 << 20), "edn");
+        Assert.EndsWith(
+            "The text is longer than 1 MiB.", Assert.Throws<FormatException>(() => events.Count()).Message, StringComparison.Ordinal);
+        var endless = HistoryText.Read(new StrictTextReader(new Endless([(byte)'x'])), "edn");
         Assert.Equal("Line 1: this event exceeds the limit of 16 MiB.", Assert.Throws<FormatException>(() => endless.Count()).Message);
     }
 
     private bool IsLinearizable(string text, string model)
     {
         File.WriteAllText(_file, text);
-        return Verdict(model) == LinearizabilityVerdict.Linearizable;
+        return Verdict(model) == VerdictKind.Holds;
     }
 
-    private LinearizabilityVerdict Verdict(string model) => LinearizabilityChecker.Check(Load(model).History, HistoryFile.ModelNamed(model)).Verdict;
+    private VerdictKind Verdict(string model) => LinearizabilityChecker.Check(Load(model).History, HistoryFile.ModelNamed(model)).Verdict;
 
     private FileHistory Load(string model, string keyed = KeyedValues.Auto) => HistoryFile.LoadWithLines(_file, model, keyed: keyed);
 
-    private sealed class Endless(byte[] again) : ForwardStream
+    private sealed class Endless(byte[] again) : MemoryStream
     {
         private int _next;
 

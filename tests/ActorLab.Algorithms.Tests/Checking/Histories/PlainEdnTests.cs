@@ -56,7 +56,7 @@ public sealed class PlainEdnTests
 
     private static string SecondEventOf(string text, Atoms atoms)
     {
-        var window = new TextWindow(new MemoryStream(Encoding.UTF8.GetBytes(text)));
+        var window = new TextWindow(new StringReader(text));
         var reader = new EdnReader(window, atoms);
         reader.Begin();
         reader.Event();

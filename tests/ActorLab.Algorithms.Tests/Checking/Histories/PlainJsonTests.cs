@@ -49,7 +49,7 @@ public sealed class PlainJsonTests
 
     private static string Read(byte[] bytes, Atoms atoms, Func<JsonReader, EventFields> read)
     {
-        var window = new TextWindow(new MemoryStream(bytes));
+        var window = new TextWindow(new StringReader(Encoding.UTF8.GetString(bytes)));
         try
         {
             return $"{read(new JsonReader(window, atoms)).Take(isTransaction: true)}, {window.Length} bytes left in line {window.Line}";

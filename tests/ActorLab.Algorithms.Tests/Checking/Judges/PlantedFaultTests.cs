@@ -1,6 +1,6 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Judges;
 
@@ -27,8 +27,8 @@ public sealed class PlantedFaultTests : IDisposable
         {
             var history = PlainGenerator.Of(name, seed, Operations);
             Assert.Equal(Operations, history.Operations.Count);
-            Assert.Equal((seed, HistoryStanding.Holds), (seed, PlainJudges.Named(name).Explain(history).Standing));
-            Assert.Equal((seed, HistoryStanding.Holds), (seed, JudgeTwice(name, history).Standing));
+            Assert.Equal((seed, VerdictKind.Holds), (seed, PlainJudges.Named(name).Explain(history).Kind));
+            Assert.Equal((seed, VerdictKind.Holds), (seed, JudgeTwice(name, history).Kind));
         }
     }
 
@@ -41,10 +41,10 @@ public sealed class PlantedFaultTests : IDisposable
         {
             var verdict = PlainJudges.Named(name).Explain(
                 new History([.. history.Operations.Select(one => one with { Outcome = outcome, Reply = null })]));
-            Assert.Equal((HistoryStanding.Undecided, 0), (verdict.Standing, verdict.Judged));
+            Assert.Equal((VerdictKind.Undecided, 0), (verdict.Kind, verdict.Judged));
         }
 
-        Assert.Equal(HistoryStanding.Undecided, PlainJudges.Named(name).Explain(History.Empty).Standing);
+        Assert.Equal(VerdictKind.Undecided, PlainJudges.Named(name).Explain(History.Empty).Kind);
     }
 
     [Theory]
@@ -75,7 +75,7 @@ public sealed class PlantedFaultTests : IDisposable
                     _ => random.Next());
             var verdict = JudgeTwice(name, new History(all.SetItem(place, all[place] with { Reply = reply })));
             Assert.True(
-                verdict is { Standing: HistoryStanding.Broken, Proof.Count: <= 6 } && verdict.Figures[fault] > 0
+                verdict is { Kind: VerdictKind.Violated, Proof.Count: <= 6 } && verdict.Figures[fault] > 0
                     && verdict.Proof.Contains(place)
                 && verdict.At == all[verdict.Proof.Last].CompletedAt,
                 $"Seed {seed}, operation {place}: {verdict}");
@@ -127,8 +127,8 @@ public sealed class PlantedFaultTests : IDisposable
         var verdict = judge.Explain(history, Strict);
         HistoryFile.Save(_file, history);
         var again = judge.Explain(Histories.Load(_file, judge), Strict);
-        Assert.Equal((verdict.Standing, verdict.Sentence, verdict.Judged, verdict.Proof),
-            (again.Standing, again.Sentence, again.Judged, again.Proof));
+        Assert.Equal((verdict.Kind, verdict.Sentence, verdict.Judged, verdict.Proof),
+            (again.Kind, again.Sentence, again.Judged, again.Proof));
         Assert.Equal(verdict.Figures, again.Figures);
         return verdict;
     }

@@ -1,5 +1,5 @@
 using ActorLab.Checking;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Judges;
 
@@ -106,19 +106,20 @@ public sealed class SmallHistoryTests : IDisposable
     public void A_history_gets_its_verdict(string judge, string operations, string expected)
     {
         var verdict = Judge(judge, operations);
-        Assert.StartsWith(expected, $"{verdict.Standing.ToString().ToLowerInvariant()}: {verdict.Sentence}", StringComparison.Ordinal);
+        var word = verdict.Kind == VerdictKind.Violated ? "broken" : $"{verdict.Kind}".ToLowerInvariant();
+        Assert.StartsWith(expected, $"{word}: {verdict.Sentence}", StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("set", "add 1; read = []; read = [1]", true, HistoryStanding.Broken)]
-    [InlineData("counter", "add 2; read = 0; final read = 2", true, HistoryStanding.Broken)]
-    [InlineData("counter", "add 2; read = 0; read = 2", false, HistoryStanding.Holds)]
-    [InlineData("queue", "enqueue 1; enqueue 2; dequeue = 2; dequeue = 1", true, HistoryStanding.Broken)]
-    [InlineData("echo", "echo a = a; echo b ?", false, HistoryStanding.Holds)]
-    public void Strictness_turns_the_verdict(string judge, string operations, bool isStrict, HistoryStanding expected)
+    [InlineData("set", "add 1; read = []; read = [1]", true, VerdictKind.Violated)]
+    [InlineData("counter", "add 2; read = 0; final read = 2", true, VerdictKind.Violated)]
+    [InlineData("counter", "add 2; read = 0; read = 2", false, VerdictKind.Holds)]
+    [InlineData("queue", "enqueue 1; enqueue 2; dequeue = 2; dequeue = 1", true, VerdictKind.Violated)]
+    [InlineData("echo", "echo a = a; echo b ?", false, VerdictKind.Holds)]
+    public void Strictness_turns_the_verdict(string judge, string operations, bool isStrict, VerdictKind expected)
     {
-        Assert.NotEqual(expected, Judge(judge, operations).Standing);
-        Assert.Equal(expected, Judge(judge, operations, new PlainOptions { Strict = isStrict }).Standing);
+        Assert.NotEqual(expected, Judge(judge, operations).Kind);
+        Assert.Equal(expected, Judge(judge, operations, new PlainOptions { Strict = isStrict }).Kind);
     }
 
     [Fact]
@@ -132,8 +133,8 @@ public sealed class SmallHistoryTests : IDisposable
     public void A_bank_takes_its_total_and_may_allow_debts()
     {
         const string Debt = "transfer {}; read = [11 -1]";
-        Assert.Equal(HistoryStanding.Holds, Judge("bank", Debt, new PlainOptions { Total = 10, AllowsNegative = true }).Standing);
-        Assert.Equal(HistoryStanding.Broken, Judge("bank", Debt, new PlainOptions { Total = 11, AllowsNegative = true }).Standing);
+        Assert.Equal(VerdictKind.Holds, Judge("bank", Debt, new PlainOptions { Total = 10, AllowsNegative = true }).Kind);
+        Assert.Equal(VerdictKind.Violated, Judge("bank", Debt, new PlainOptions { Total = 11, AllowsNegative = true }).Kind);
     }
 
     [Fact]
@@ -147,7 +148,7 @@ public sealed class SmallHistoryTests : IDisposable
 
     [Fact]
     public void Unknown_functions_are_named() => Assert.StartsWith(
-        "Left out: 1 operation that the judge set does not know (refresh).", Judge("set", "add 1; refresh; read = [1]").Remarks[0],
+        "Left out: 1 operation that the checker set does not know (refresh).", Judge("set", "add 1; refresh; read = [1]").Remarks[0],
         StringComparison.Ordinal);
 
     /// <summary>EDN with one event each millisecond, and a nemesis in between.</summary>

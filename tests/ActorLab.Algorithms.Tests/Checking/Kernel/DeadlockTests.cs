@@ -27,10 +27,10 @@ public sealed class DeadlockTests
         var story = ModelChecker.Check(Opposite()).Counterexample!;
         Assert.Null(ModelChecker.Replay(Opposite(), story.Ordinals).WhyNot(ModelChecker.DeadlockFreedom));
         Assert.Equal(
-            "something can still happen in its last world",
+            "something can still happen in its last state",
             ModelChecker.Replay(Opposite(), Seq.ToSeq(story.Ordinals.Take(2))).WhyNot(ModelChecker.DeadlockFreedom));
         Assert.Equal(
-            "its last world is a valid end",
+            "its last state is a valid end",
             ModelChecker.Replay(Opposite(m => m.ValidEnd(_ => true)), story.Ordinals).WhyNot(ModelChecker.DeadlockFreedom));
     }
 

@@ -65,7 +65,7 @@ public sealed class KernelTests
         Assert.Null(result.Failure);
         Assert.True(result.Complete);
         Assert.Equal(new NaiveExplorer(All[name]).Count(), (result.Distinct, result.Generated));
-        Assert.True(result.Distinct > 5, $"{result.Distinct} worlds show nothing.");
+        Assert.True(result.Distinct > 5, $"{result.Distinct} states show nothing.");
     }
 
     /// <summary>

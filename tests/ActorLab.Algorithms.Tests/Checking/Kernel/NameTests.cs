@@ -42,7 +42,7 @@ public sealed class NameTests
         Assert.Contains(result.Remarks, remark => remark.Contains("renamings", StringComparison.Ordinal));
         var worlds = ModelChecker.Check(All[name], Whole);
         Assert.True(
-            worlds.Distinct > result.Distinct * 3 / 2, $"{worlds.Distinct} worlds in {result.Distinct} orbits show little.");
+            worlds.Distinct > result.Distinct * 3 / 2, $"{worlds.Distinct} states in {result.Distinct} orbits show little.");
         Assert.Equal(worlds.Verdicts.Select(verdict => verdict.Kind), result.Verdicts.Select(verdict => verdict.Kind));
         Assert.Equal(worlds.Depth, result.Depth);
     }
@@ -80,12 +80,12 @@ public sealed class NameTests
 
     [Fact]
     public void A_host_with_a_favourite_is_no_symmetry() => Assert.Contains(
-        "from a world with its interchangeable nodes renamed other steps are possible",
+        "from a state with its interchangeable nodes renamed other steps are possible",
         Refused(Guests.Of(3, new Network(), favourite: N1)), StringComparison.Ordinal);
 
     [Fact]
     public void A_guest_that_starts_unlike_the_others_is_no_symmetry() => Assert.Contains(
-        "changes the set of initial worlds", Refused(Guests.Of(3, new Network(), tired: N1)), StringComparison.Ordinal);
+        "changes the set of initial states", Refused(Guests.Of(3, new Network(), tired: N1)), StringComparison.Ordinal);
 
     [Fact]
     public void A_property_that_names_one_is_no_symmetry() => Assert.Contains(

@@ -1,6 +1,6 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Checking;
 
@@ -39,7 +39,7 @@ public sealed class NothingToJudgeTests
         m.Temporal("never", "-", new Formula.Eventually(m.Now("-", _ => false)));
         var result = ModelChecker.Check(m.Build());
         Assert.All(result.Verdicts, verdict => Assert.Equal(VerdictKind.NotJudged, verdict.Kind));
-        Assert.Contains("There is no initial world: nothing was judged.", result.Remarks);
+        Assert.Contains("There is no initial state: nothing was checked.", result.Remarks);
     }
 
     [Theory]
@@ -63,7 +63,7 @@ public sealed class NothingToJudgeTests
         var result = ModelChecker.Check(BuiltIn.Algorithms.Family(name).With(ScenarioArguments.Read(values)));
         Assert.Equal(VerdictKind.NotJudged, result[property].Kind);
         Assert.Equal(result.Verdicts.Any(verdict => verdict.Kind == VerdictKind.Holds), result.Passed);
-        Assert.Contains($"{property} was not judged, because no world has any {noun}.", result.Remarks);
+        Assert.Contains($"{property} was not judged, because no state has any {noun}.", result.Remarks);
         Assert.DoesNotContain(result.Remarks, remark => remark.Contains("fair behaviour", StringComparison.Ordinal));
     }
 
@@ -76,7 +76,7 @@ public sealed class NothingToJudgeTests
     {
         var result = ModelChecker.Check(BuiltIn.Algorithms.Family(name).With(ScenarioArguments.Read(values)));
         Assert.Contains(result.Verdicts, verdict => verdict.Kind == VerdictKind.NeverReached);
-        Assert.Equal(RunVerdict.Undecided, CheckCommand.VerdictOf(result));
+        Assert.Equal(VerdictKind.Undecided, CheckCommand.VerdictOf(result));
     }
 
     [Fact]
@@ -86,7 +86,7 @@ public sealed class NothingToJudgeTests
         var x = m.Variable("x", 0);
         m.Step("tick", s => x[s] = Math.Min(3, x[s] + 1));
         m.Sometimes("reaches 4", "false of the system", s => x[s] == 4);
-        Assert.Equal(RunVerdict.Broken, CheckCommand.VerdictOf(ModelChecker.Check(m.Build())));
+        Assert.Equal(VerdictKind.Violated, CheckCommand.VerdictOf(ModelChecker.Check(m.Build())));
     }
 
     [Fact]

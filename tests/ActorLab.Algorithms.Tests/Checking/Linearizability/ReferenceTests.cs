@@ -1,6 +1,6 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Linearizability;
 
@@ -14,7 +14,7 @@ public sealed class ReferenceTests
     public void The_verdict_is_that_of_the_definition(string name)
     {
         var model = HistoryFile.ModelNamed(name);
-        var counts = new Dictionary<LinearizabilityVerdict, int>();
+        var counts = new Dictionary<VerdictKind, int>();
         for (var seed = 1; seed <= 3000; seed++)
         {
             var shape = ShapeOf(name, seed);
@@ -33,15 +33,15 @@ public sealed class ReferenceTests
 
             var expected = NaiveJudge.IsLinearizable(history, LiveObject.Of(name));
             Assert.True(
-                expected == (result.Verdict == LinearizabilityVerdict.Linearizable),
+                expected == (result.Verdict == VerdictKind.Holds),
                 $"{name}, seed {seed}: the checker says {result.Verdict}:\n{string.Join("\n", history.Operations)}");
             Assert.True(seed % 4 != 0 || expected, $"{name}, seed {seed}: the generator's history is not linearizable");
             counts[result.Verdict] = counts.GetValueOrDefault(result.Verdict) + 1;
             Judgements(history, result, name, seed);
         }
 
-        Assert.True(counts[LinearizabilityVerdict.NotLinearizable] > 150, string.Join(" ", counts));
-        Assert.True(counts[LinearizabilityVerdict.Linearizable] > 1000, string.Join(" ", counts));
+        Assert.True(counts[VerdictKind.Violated] > 150, string.Join(" ", counts));
+        Assert.True(counts[VerdictKind.Holds] > 1000, string.Join(" ", counts));
     }
 
     private static void Judgements(History history, LinearizabilityResult result, string name, int seed)

@@ -1,6 +1,6 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Linearizability;
 
@@ -29,7 +29,7 @@ public sealed class SearchTests
             var shape = new HistoryShape(name) { Operations = 1500, Clients = 10, Unknown = unknown, Values = values, Writes = 0.4 };
             var history = HistoryGenerator.Of(seed, shape);
             var result = LinearizabilityChecker.Check(history, HistoryFile.ModelNamed(name), Soon);
-            Assert.True(result.Verdict == LinearizabilityVerdict.Linearizable, $"{name}, seed {seed}: {result.Verdict} {result.Reason}");
+            Assert.True(result.Verdict == VerdictKind.Holds, $"{name}, seed {seed}: {result.Verdict} {result.Reason}");
             Assert.True(NaiveJudge.IsWitness(history, result.Objects[0].Order, LiveObject.Of(name)));
         }
     }
@@ -42,18 +42,18 @@ public sealed class SearchTests
         var wrong = new History(history.Operations.SetItem(
             place, history.Operations[place] with { Reply = new ObjectReply.Value("nobody wrote this") }));
         var result = LinearizabilityChecker.Check(wrong, ValueModel.Register, Soon);
-        Assert.Equal(LinearizabilityVerdict.NotLinearizable, result.Verdict);
+        Assert.Equal(VerdictKind.Violated, result.Verdict);
         Assert.Equal(place, result.Culprit!.Broken!.Operation);
     }
 
     [Fact]
     public void A_failed_write_is_never_seen_and_an_unknown_one_may_be_later_or_never()
     {
-        Assert.Equal(LinearizabilityVerdict.NotLinearizable, WriteThenRead(Outcome.Failed, "1"));
-        Assert.Equal(LinearizabilityVerdict.Linearizable, WriteThenRead(Outcome.Failed, null));
-        Assert.Equal(LinearizabilityVerdict.Linearizable, WriteThenRead(Outcome.Unknown, "1"));
-        Assert.Equal(LinearizabilityVerdict.Linearizable, WriteThenRead(Outcome.Unknown, null));
-        Assert.Equal(LinearizabilityVerdict.NotLinearizable, WriteThenRead(Outcome.Ok, null));
+        Assert.Equal(VerdictKind.Violated, WriteThenRead(Outcome.Failed, "1"));
+        Assert.Equal(VerdictKind.Holds, WriteThenRead(Outcome.Failed, null));
+        Assert.Equal(VerdictKind.Holds, WriteThenRead(Outcome.Unknown, "1"));
+        Assert.Equal(VerdictKind.Holds, WriteThenRead(Outcome.Unknown, null));
+        Assert.Equal(VerdictKind.Violated, WriteThenRead(Outcome.Ok, null));
     }
 
     [Fact]
@@ -70,10 +70,10 @@ public sealed class SearchTests
         }).OrderBy(operation => operation.InvokedAt);
         var history = new History(operations.ToSeq());
         var result = LinearizabilityChecker.Check(history, QueueModel.Instance, Soon with { Cancellation = stopped.Token });
-        Assert.Equal(LinearizabilityVerdict.Unknown, result.Verdict);
+        Assert.Equal(VerdictKind.Undecided, result.Verdict);
         Assert.Equal("It was interrupted.", result.Reason);
         var small = LinearizabilityChecker.Check(history, QueueModel.Instance, Soon with { MemoryBytes = 1 << 20 });
-        Assert.Equal(LinearizabilityVerdict.Unknown, small.Verdict);
+        Assert.Equal(VerdictKind.Undecided, small.Verdict);
         Assert.Equal("The search needs more than 1 MiB.", small.Reason);
     }
 
@@ -84,7 +84,7 @@ public sealed class SearchTests
             new History([Operation(1, new ObjectCommand.Append("x"), 1, 2, Outcome.Ok, ObjectReply.Ok)]), ValueModel.Register)).Message,
         StringComparison.Ordinal);
 
-    private static LinearizabilityVerdict WriteThenRead(Outcome outcome, string? read) => LinearizabilityChecker.Check(
+    private static VerdictKind WriteThenRead(Outcome outcome, string? read) => LinearizabilityChecker.Check(
         new History([
             Operation(1, new ObjectCommand.Write("1"), 1, 2, outcome, outcome == Outcome.Ok ? ObjectReply.Ok : null),
             Operation(2, new ObjectCommand.Read(), 3, 4, Outcome.Ok, new ObjectReply.Value(read)),

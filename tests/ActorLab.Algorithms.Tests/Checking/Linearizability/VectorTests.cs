@@ -1,6 +1,6 @@
 using ActorLab.Checking;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Linearizability;
 
@@ -50,7 +50,7 @@ public sealed class VectorTests
             var history = HistoryFile.Load(Path.Combine(folder, line[0]), model);
             var result = LinearizabilityChecker.Check(history, HistoryFile.ModelNamed(model));
             Assert.True(
-                line[1] == (result.Verdict == LinearizabilityVerdict.Linearizable ? "true" : "false"), $"{line[0]}: {result.Verdict}");
+                line[1] == (result.Verdict == VerdictKind.Holds ? "true" : "false"), $"{line[0]}: {result.Verdict}");
         }
     }
 }

@@ -2,7 +2,7 @@ using System.Text.Json;
 using ActorLab.Algorithms.Raft;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Staging;
 

@@ -2,8 +2,8 @@ using ActorLab.Algorithms.CommitWait;
 using ActorLab.Algorithms.TrueTime;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Clocks;
 

@@ -132,7 +132,7 @@ public sealed class LockTests
         var original = ModelChecker.Check(BakeryLock.Of(processes, numbers, seen: world => byNumbers.Add(world)), options);
         Assert.True(ranks.Passed && original.Passed);
         Assert.Equal(ranks.Distinct, byRanks.Count);
-        Assert.True(original.Distinct > byNumbers.Count, "No two worlds have the same ranks: this shows nothing.");
+        Assert.True(original.Distinct > byNumbers.Count, "No two states have the same ranks: this shows nothing.");
         Assert.Subset(byRanks, byNumbers);
     }
 

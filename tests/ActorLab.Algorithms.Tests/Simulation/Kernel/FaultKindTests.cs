@@ -1,4 +1,5 @@
 using ActorLab.Algorithms.Raft;
+using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Simulation;
 using ActorLab.Tests.Raft;
@@ -62,7 +63,7 @@ public sealed class FaultKindTests
         var summary = Simulator.RunMany(scenario, options, Seeds.Of(5), result =>
         {
             Interlocked.Add(ref happened, count(result));
-            return result.FindingOf(RaftProperties.EntryCommitted.Name) == Finding.Reached ? RaftRuns.VerifyHistory(result) : "nothing was committed";
+            return result.FindingOf(RaftProperties.EntryCommitted.Name) == VerdictKind.Reached ? RaftRuns.VerifyHistory(result) : "nothing was committed";
         });
         summary.RequireHolds(Seeds.Reproduce(nameof(FaultKindTests)), RaftProperties.LeaderReplaced.Name); // a leader outlasts many of them
         Assert.True(happened > 0, $"{name} never struck");

@@ -1,5 +1,6 @@
 using ActorLab.Algorithms.Paxos;
 using ActorLab.Algorithms.PingPong;
+using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Simulation;
 using ActorLab.Tests.Mutants;
@@ -58,7 +59,7 @@ public sealed class GuestSimulationTests(ITestOutputHelper output)
     {
         var result = Simulator.Run(PingPongScenario.Of(1000, new Network()), new SimulationOptions());
         Assert.Null(result.Violation);
-        Assert.DoesNotContain(result.Verdicts, verdict => verdict.Finding == Finding.NotReached);
+        Assert.DoesNotContain(result.Verdicts, verdict => verdict.Kind == VerdictKind.NeverReached);
         Assert.InRange(result.Turns, 2_000, 2_010); // each player takes a thousand, and boots
     }
 

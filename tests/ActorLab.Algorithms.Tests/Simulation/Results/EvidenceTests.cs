@@ -1,6 +1,7 @@
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Simulation;
 
@@ -21,9 +22,9 @@ public sealed class EvidenceTests
         Undecided("nothing ran", Busy, []);
         Undecided("Progress was never reached", Busy with { Clients = null }, [1]);
         Undecided("no operation succeeded", Deaf with { Properties = [] }, [1]);
-        Undecided("Anything was judged in no run", Busy with { Clients = null, Properties = [Anything] }, [1]);
+        Undecided("Anything was checked in no run", Busy with { Clients = null, Properties = [Anything] }, [1]);
         Undecided("Hard was not judged in 1 run, such as seed 1 (Too long)", Busy with { Properties = [new Property.OfHistory("Hard", "", _ => new(null, "Too long."))] }, [1]);
-        Undecided("Later was judged in no run", Busy with { Properties = [new Property.Temporal("Later", "", new Formula.Eventually(new Formula.Now("", _ => true)))] }, [1]);
+        Undecided("Later was checked in no run", Busy with { Properties = [new Property.Temporal("Later", "", new Formula.Eventually(new Formula.Now("", _ => true)))] }, [1]);
 
         static void Undecided(string why, SimulationOptions options, long[] seeds)
         {
@@ -43,7 +44,7 @@ public sealed class EvidenceTests
         var (scenario, options) = (Toys.Bookkeeping(), Deaf with { Properties = [Anything] });
         var result = Simulator.Run(scenario, options);
 
-        Assert.Equal(Finding.NotJudged, result.FindingOf("Anything"));
+        Assert.Equal(VerdictKind.NotJudged, result.FindingOf("Anything"));
         Assert.StartsWith("No property was tested.", Assert.Single(Undecided.Of(scenario, result)), StringComparison.Ordinal);
         Assert.Single(Undecided.Of(scenario, Simulator.RunMany(scenario, options, [1, 2])));
     }

@@ -1,6 +1,7 @@
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 using Timer = ActorLab.Core.Timer;
 
 namespace ActorLab.Tests.Simulation;
@@ -16,7 +17,7 @@ public sealed class JudgementTests
         };
         var result = Simulator.Run(scenario, new SimulationOptions { Record = true });
         Assert.Equal(Ending.Violation, result.Ending);
-        Assert.Equal(Finding.Violated, result.FindingOf("Short"));
+        Assert.Equal(VerdictKind.Violated, result.FindingOf("Short"));
         Assert.Equal([1, 2, 3], result.Heard());
         var broke = result.Trace[(int)result.Violation!.TraceIndex];
         Assert.Equal((TraceKind.Deliver, Toys.Listener), (broke.Kind, broke.Where));
@@ -92,8 +93,8 @@ public sealed class JudgementTests
             ],
         };
         var result = Simulator.Run(scenario, new SimulationOptions { VirtualTime = TimeSpan.FromMilliseconds(50) });
-        Assert.Equal(Finding.Reached, result.FindingOf("Early"));
-        Assert.Equal(Finding.NotReached, result.FindingOf("Never"));
+        Assert.Equal(VerdictKind.Reached, result.FindingOf("Early"));
+        Assert.Equal(VerdictKind.NeverReached, result.FindingOf("Never"));
         Assert.Equal(Ending.TimeIsUp, result.Ending);
     }
 
@@ -111,7 +112,7 @@ public sealed class JudgementTests
         };
         var result = Simulator.Run(scenario, new SimulationOptions());
         Assert.Equal("Short", result.Violation!.Property);
-        Assert.Equal([Finding.Violated, Finding.Held, Finding.Violated], result.Verdicts.Select(verdict => verdict.Finding));
+        Assert.Equal([VerdictKind.Violated, VerdictKind.Holds, VerdictKind.Violated], result.Verdicts.Select(verdict => verdict.Kind));
         var summary = Simulator.RunMany(scenario, new SimulationOptions(), [1, 2]);
         Assert.Equal((2, 0, 2), (summary.RunsThatViolated("Short"), summary.RunsThatViolated("Calm"), summary.RunsThatViolated("Brief")));
     }
@@ -132,7 +133,7 @@ public sealed class JudgementTests
         var result = Simulator.Run(scenario, new SimulationOptions());
         Assert.Equal((Ending.OutsideAssumption, null), (result.Ending, result.Violation));
         Assert.Equal([1, 2, 3], result.Heard());
-        Assert.Equal([Finding.NotJudged, Finding.Reached, Finding.NotJudged], result.Verdicts.Select(verdict => verdict.Finding));
+        Assert.Equal([VerdictKind.NotJudged, VerdictKind.Reached, VerdictKind.NotJudged], result.Verdicts.Select(verdict => verdict.Kind));
         Assert.Equal(2, Simulator.RunMany(scenario, new SimulationOptions(), [1, 2]).Outside);
     }
 
@@ -178,13 +179,13 @@ public sealed class JudgementTests
         };
         var options = new SimulationOptions { VirtualTime = TimeSpan.FromSeconds(1), Quiet = TimeSpan.FromMilliseconds(500) };
         Assert.Equal(
-            [Finding.Held, Finding.Held, Finding.NotJudged, Finding.Held],
-            Simulator.Run(scenario, options).Verdicts.Select(verdict => verdict.Finding));
+            [VerdictKind.Holds, VerdictKind.Holds, VerdictKind.NotJudged, VerdictKind.Holds],
+            Simulator.Run(scenario, options).Verdicts.Select(verdict => verdict.Kind));
         foreach (var early in new[] { options with { MaxTurns = 10 }, options with { Until = world => Listener(world).Heard.Count == 7 } })
         {
             Assert.Equal(
-                [Finding.NotJudged, Finding.NotJudged, Finding.NotJudged, Finding.Held],
-                Simulator.Run(scenario, early).Verdicts.Select(verdict => verdict.Finding));
+                [VerdictKind.NotJudged, VerdictKind.NotJudged, VerdictKind.NotJudged, VerdictKind.Holds],
+                Simulator.Run(scenario, early).Verdicts.Select(verdict => verdict.Kind));
         }
 
         var many = Simulator.RunMany(scenario, options, [1, 2, 3]);

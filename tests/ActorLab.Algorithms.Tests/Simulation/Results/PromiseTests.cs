@@ -1,3 +1,4 @@
+using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
@@ -34,7 +35,7 @@ public sealed class PromiseTests
     public void What_must_come_true_is_judged_when_the_time_is_up(string claim, bool holds)
     {
         var result = Run(FormulaOf(claim), TimeSpan.FromSeconds(4));
-        Assert.Equal(holds ? Finding.Held : Finding.Violated, result.FindingOf("Promise"));
+        Assert.Equal(holds ? VerdictKind.Holds : VerdictKind.Violated, result.FindingOf("Promise"));
         Assert.Equal(holds, result.Violation is null);
         Assert.Equal(holds ? Ending.TimeIsUp : Ending.Violation, result.Ending);
     }
@@ -42,8 +43,8 @@ public sealed class PromiseTests
     [Fact]
     public void Without_a_quiet_part_and_in_other_forms_nothing_is_judged()
     {
-        Assert.Equal(Finding.NotJudged, Run(FormulaOf("eventually 30"), TimeSpan.Zero).FindingOf("Promise"));
-        Assert.Equal(Finding.NotJudged, Run(new Formula.Always(At(second => second < 3)), TimeSpan.FromSeconds(4)).FindingOf("Promise"));
+        Assert.Equal(VerdictKind.NotJudged, Run(FormulaOf("eventually 30"), TimeSpan.Zero).FindingOf("Promise"));
+        Assert.Equal(VerdictKind.NotJudged, Run(new Formula.Always(At(second => second < 3)), TimeSpan.FromSeconds(4)).FindingOf("Promise"));
     }
 
     private static Formula FormulaOf(string claim) => claim.Split(' ') switch

@@ -1,6 +1,6 @@
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Simulation;
 

@@ -1,4 +1,5 @@
 using ActorLab.Algorithms.Raft;
+using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
@@ -83,10 +84,10 @@ public sealed class ShrinkTests
         var options = Forgetful with { VirtualTime = TimeSpan.FromSeconds(1), Faults = new FaultOptions { Loss = 0.5 }, Properties = [judge] };
         var shrunk = Shrinker.Shrink(Toys.Bookkeeping(), options, new ShrinkOptions())!;
         Assert.Equal("Patience", shrunk.Result.Violation!.Property);
-        Assert.Equal(Finding.Violated, shrunk.Result.FindingOf("Patience"));
+        Assert.Equal(VerdictKind.Violated, shrunk.Result.FindingOf("Patience"));
         Assert.True(shrunk.After.Messages >= 2 && shrunk.After.Messages < shrunk.Before.Messages); // asked, and answered in the end
         RequireMinimal(Toys.Bookkeeping(), shrunk);
-        Assert.Equal(Finding.Held, Simulator.Run(Toys.Bookkeeping(), options with { Faults = FaultOptions.None }).FindingOf("Patience"));
+        Assert.Equal(VerdictKind.Holds, Simulator.Run(Toys.Bookkeeping(), options with { Faults = FaultOptions.None }).FindingOf("Patience"));
     }
 
     [Fact]

@@ -49,6 +49,25 @@ public sealed class KeptWorkSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    public async Task A_short_line_that_a_paste_removes_stays_as_a_version()
+    {
+        await using var site = await ServedSite.Start();
+        var settings = new SettingsDesk("#akka");
+        var page = await site.Open(settings.Address);
+        var random = new Random(1);
+        await settings.Replace(page, random);
+        await settings.Work(page, random);
+        var line = Assert.Single(await settings.Read(page));
+
+        await settings.Replace(page, random);
+
+        Assert.Empty(await settings.Read(page));
+        await page.Press("Your work");
+        await page.ClickAsync(".versions li:has(button:text-is('Open')) summary");
+        await page.Shows(".versions", line);
+    }
+
+    [ProgramFact("chromium", "chromium")]
     public async Task A_text_that_was_edited_further_makes_room_in_a_full_storage()
     {
         await using var site = await ServedSite.Start();

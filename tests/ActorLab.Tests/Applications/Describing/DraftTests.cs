@@ -61,7 +61,7 @@ public sealed class DraftTests : IDisposable
         Assert.All(draft.Groups[0].Variables.Values, setting => Assert.Equal(StandIn, setting.Value));
         Assert.Equal(
             "A made-up secret replaces the real one in MAIL_PASSWORD, MAIL, BUS_TOKEN, BUS.",
-            new ActorLab.Lab.Secrets([]).Mask(draft.Notes.Single()));
+            new ActorLab.Workbench.Secrets([]).Mask(draft.Notes.Single()));
     }
 
     [Fact]

@@ -2,8 +2,10 @@ using System.Text.Json.Nodes;
 using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Applications;
 
@@ -31,7 +33,7 @@ public sealed class NodeJudgesTests
     }
 
     private IEnumerable<string> Broken => _judges.JudgeCluster(_now).Concat(_judges.JudgeClaims([]))
-        .Where(one => one.Verdict == RunVerdict.Broken).Select(one => one.Name);
+        .Where(one => one.Verdict == VerdictKind.Violated).Select(one => one.Name);
 
     private IEnumerable<string> Stuck => _judges.TakeStuck(Patience, _now).Select(one => one.Host);
 
@@ -136,11 +138,11 @@ public sealed class NodeJudgesTests
         JudgeOfRun judge = (all, _) => RunFinding.Of("Set", Examined.By(PlainJudges.Named("set"), all, new PlainOptions()));
         var result = new RunResult(0, history, [], 40, null, [judge(history, default)]);
         var findings = GapExcuses.Apply(result, [judge], [new(actor, gapAt, gapAt + 10, "", null)], staysBroken: false, default);
-        Assert.Equal(RunVerdict.Broken, result.Verdict);
-        Assert.Equal(isExplained ? RunVerdict.Holds : RunVerdict.Broken, Assert.Single(findings).Verdict);
+        Assert.Equal(VerdictKind.Violated, result.Verdict);
+        Assert.Equal(isExplained ? VerdictKind.Holds : VerdictKind.Violated, Assert.Single(findings).Verdict);
 
         var whenGapsCount = GapExcuses.Apply(result, [judge], [new(actor, gapAt, gapAt + 10, "", null)], staysBroken: true, default);
-        Assert.Equal(RunVerdict.Broken, Assert.Single(whenGapsCount).Verdict);
+        Assert.Equal(VerdictKind.Violated, Assert.Single(whenGapsCount).Verdict);
     }
 
     [Fact]

@@ -1,6 +1,6 @@
 using ActorLab.Agent;
-using ActorLab.Applications;
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Inspection;
 
 namespace ActorLab.Tests.Applications;
 
@@ -15,7 +15,7 @@ public sealed class SingleInstanceJudgeTests
     public void Nothing_started_is_no_evidence()
     {
         Runs("n1", 0, 5);
-        Assert.Equal(RunVerdict.NotReached, _judge.Judge().Verdict);
+        Assert.Equal(VerdictKind.NotJudged, _judge.Judge().Verdict);
     }
 
     [Fact]
@@ -23,7 +23,7 @@ public sealed class SingleInstanceJudgeTests
     {
         Runs("n1", 0, 10, starts: 1);
         Runs("n2", 0, 10, starts: 6);
-        Assert.Equal((RunVerdict.Broken, 6_000_000), (_judge.Judge().Verdict, _judge.Judge().At));
+        Assert.Equal((VerdictKind.Violated, 6_000_000), (_judge.Judge().Verdict, _judge.Judge().At));
         Assert.Contains("baskets/7 was alive on n1 and n2 for at least 4.0 s", _judge.Judge().Sentence, StringComparison.Ordinal);
     }
 
@@ -32,9 +32,9 @@ public sealed class SingleInstanceJudgeTests
     {
         Runs("n1", 0, 4, starts: 1);
         Runs("n2", 0, 60, starts: 6);
-        Assert.Equal(RunVerdict.Holds, _judge.Judge().Verdict);
+        Assert.Equal(VerdictKind.Holds, _judge.Judge().Verdict);
         Runs("n1", 4, 60, stops: 6);
-        Assert.Equal(RunVerdict.Holds, _judge.Judge().Verdict);
+        Assert.Equal(VerdictKind.Holds, _judge.Judge().Verdict);
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class SingleInstanceJudgeTests
         _judge.Ended("n1");
         Runs("n1", 6, 20);
         Runs("n2", 0, 20, starts: 8);
-        Assert.Equal(RunVerdict.Holds, _judge.Judge().Verdict);
+        Assert.Equal(VerdictKind.Holds, _judge.Judge().Verdict);
     }
 
     [Theory]
@@ -55,7 +55,7 @@ public sealed class SingleInstanceJudgeTests
         Runs("n1", 0, 5, starts: 1);
         Runs("n2", 0, 30, starts: 22, downs: downedAt);
         Runs("n1", 20, 25);
-        Assert.Equal(isBroken ? RunVerdict.Broken : RunVerdict.Holds, _judge.Judge().Verdict);
+        Assert.Equal(isBroken ? VerdictKind.Violated : VerdictKind.Holds, _judge.Judge().Verdict);
         Assert.Contains(words, _judge.Judge().Sentence, StringComparison.Ordinal);
     }
 
@@ -68,7 +68,7 @@ public sealed class SingleInstanceJudgeTests
             Runs("n2", second, second, starts: 2, stops: 5);
         }
 
-        Assert.Equal(RunVerdict.Broken, _judge.Judge().Verdict);
+        Assert.Equal(VerdictKind.Violated, _judge.Judge().Verdict);
     }
 
     private void Runs(string node, int from, int to, int starts = -1, int stops = -1, int downs = -1)

@@ -1,6 +1,6 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
-using ActorLab.Lab;
+using ActorLab.Cluster;
 using ActorLab.Tests.Seeded;
 
 namespace ActorLab.Tests.Applications.Postgres;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using ActorLab.Applications;
+using ActorLab.Cluster;
 using ActorLab.Console;
-using ActorLab.Lab;
 
 namespace ActorLab.Tests.Applications.Postgres;
 

@@ -191,7 +191,7 @@ internal sealed class SqlPrograms(string connection, Action<FaultAction.Database
     {
         var session = await Open();
         var pid = int.Parse(await Ask(session, "select split_part(pg_read_file('/proc/self/stat'), ' ', 1)"));
-        ActorLab.Lab.Posix.Send(pid, ActorLab.Lab.Signal.Kill);
+        ActorLab.Controller.Posix.Send(pid, ActorLab.Controller.Signal.Kill);
         return await Ask(session, First);
     }
 
@@ -200,7 +200,7 @@ internal sealed class SqlPrograms(string connection, Action<FaultAction.Database
         var session = await Open();
         var pid = int.Parse(await Ask(session, "select split_part(pg_read_file('/proc/self/stat'), ' ', 4)"));
         var endless = Ask(session, "do 'begin loop end loop; end'");
-        ActorLab.Lab.Posix.Send(pid, ActorLab.Lab.Signal.Kill);
+        ActorLab.Controller.Posix.Send(pid, ActorLab.Controller.Signal.Kill);
         return await endless;
     }
 

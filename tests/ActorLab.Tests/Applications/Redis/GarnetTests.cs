@@ -1,23 +1,24 @@
 using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Applications;
 
 public sealed class GarnetTests
 {
     [Theory]
-    [InlineData("ready", 20L, "Broken", @"It failed\.$")]
-    [InlineData("ran: a Lua script", 20L, "Broken", @"It failed\. Garnet .* ran a Lua script")]
+    [InlineData("ready", 20L, "Violated", @"It failed\.$")]
+    [InlineData("ran: a Lua script", 20L, "Violated", @"It failed\. Garnet .* ran a Lua script")]
     [InlineData("differs: does not have XADD", 20L, "Undecided", "^Garnet .* does not have XADD.*It failed")]
     [InlineData("differs: does not have XADD", null, "Undecided", "^Garnet")]
-    [InlineData("differs: does not have XADD", 5L, "Broken", @"It failed\.$")]
+    [InlineData("differs: does not have XADD", 5L, "Violated", @"It failed\.$")]
     public void A_difference_takes_only_later_failures_out_of_the_verdict(string line, long? failedAt, string verdict, string sentence)
     {
         var caveats = new GarnetCaveats();
         caveats.Hear(line, at: 1_010);
-        RunFinding failure = new(AppJudges.KeepRunning, Basis.Nodes, RunVerdict.Broken, "It failed.") { At = failedAt };
+        RunFinding failure = new(AppJudges.KeepRunning, Basis.Nodes, VerdictKind.Violated, "It failed.") { At = failedAt };
         var result = caveats.Apply(new(1_000, new History([]), [], 30, null, [failure]));
 
         Assert.Equal(verdict, $"{result.Verdict}");

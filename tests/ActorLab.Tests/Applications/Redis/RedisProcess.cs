@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using ActorLab.Applications;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Tests.Architecture;
 
 namespace ActorLab.Tests.Applications;

@@ -1,6 +1,8 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
-using ActorLab.Lab;
+using ActorLab.Checking;
+using ActorLab.Controller;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Applications;
 
@@ -40,15 +42,16 @@ internal sealed class FakeWorkers : IWorkerSource, IDisposable
 
     public Func<TestJob, FakeWorkerState, TestOutcome> OnTest { get; set; } = (job, _) => new(Held(job));
 
-    public static TestRecord Held(RunJob job, string hash = "same") => RecordOf(job, RunVerdict.Holds, hash);
+    public static TestRecord Held(RunJob job, string hash = "same") => RecordOf(job, VerdictKind.Holds, hash);
 
-    public static TestRecord Failed(RunJob job, string hash = "same") => RecordOf(job, RunVerdict.Broken, hash) with { Failure = "Judge" };
+    public static TestRecord Failed(RunJob job, string hash = "same") =>
+        RecordOf(job, VerdictKind.Violated, hash) with { Failure = "Judge" };
 
     public IWorker Start(bool isDebugged = false) => new Worker(this, Interlocked.Increment(ref _started));
 
     public void Dispose() => _folder.Delete(recursive: true);
 
-    private static TestRecord RecordOf(RunJob job, RunVerdict verdict, string hash) =>
+    private static TestRecord RecordOf(RunJob job, VerdictKind verdict, string hash) =>
         TestRecord.NotMade("Fake", job.Seed, "", $"The run is {verdict}.") with
         {
             Verdict = verdict,

@@ -1,7 +1,8 @@
 using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Seeded;
 using static ActorLab.Tests.Applications.FakeWorkers;
 
@@ -39,7 +40,7 @@ public sealed class SeedSearchTests : IDisposable
     {
         _workers.OnStorm = (job, _) => job.Seed >= 7 ? Failing(job) : new(Held(job));
         var (records, _) = await Search(runs: 100);
-        Assert.Equal((7, RunVerdict.Broken, 2), (records[^1].Seed, records[^1].Verdict, _workers.Started));
+        Assert.Equal((7, VerdictKind.Violated, 2), (records[^1].Seed, records[^1].Verdict, _workers.Started));
         Assert.Equal(ThreeCrashes, StormFile.Load(records[^1].Replay!).Storm);
     }
 
@@ -59,7 +60,7 @@ public sealed class SeedSearchTests : IDisposable
     {
         _workers.OnStorm = (job, worker) => new(Held(job, hash: $"{worker.EarlierRuns}"));
         var only = Assert.Single((await Search(runs: 10)).Records);
-        Assert.Equal((RunVerdict.Undecided, false), (only.Verdict, only.WasJudged()));
+        Assert.Equal((VerdictKind.Undecided, false), (only.Verdict, only.WasJudged()));
         Assert.Matches("Two runs of seed 1 differ.*Look there for", only.Sentence);
     }
 
@@ -72,7 +73,7 @@ public sealed class SeedSearchTests : IDisposable
             reports.Add(job.Report is not null);
             return new(Held(job));
         };
-        Assert.Equal(RunVerdict.Holds, Assert.Single((await Search(runs: 1)).Records).Verdict);
+        Assert.Equal(VerdictKind.Holds, Assert.Single((await Search(runs: 1)).Records).Verdict);
         Assert.Equal([false, true], reports);
     }
 
@@ -81,14 +82,14 @@ public sealed class SeedSearchTests : IDisposable
     {
         _workers.OnStorm = (job, worker) => new(Held(job, hash: $"{worker.EarlierRuns}"));
         var only = Assert.Single((await Search(runs: 1)).Records);
-        Assert.Equal((RunVerdict.Undecided, false), (only.Verdict, only.WasJudged()));
+        Assert.Equal((VerdictKind.Undecided, false), (only.Verdict, only.WasJudged()));
     }
 
     [Fact]
     public async Task A_failure_whose_steps_change_when_lines_are_named_is_told_without_them()
     {
         _workers.OnStorm = (job, _) => job.Report is { NamesLines: true } ? new(Held(job, hash: "other")) : Failing(job);
-        Assert.Equal(RunVerdict.Broken, Assert.Single((await Search(runs: 10)).Records).Verdict);
+        Assert.Equal(VerdictKind.Violated, Assert.Single((await Search(runs: 10)).Records).Verdict);
     }
 
     [Fact]
@@ -96,7 +97,7 @@ public sealed class SeedSearchTests : IDisposable
     {
         _workers.OnStorm = (job, worker) => worker.EarlierRuns >= 4 ? Failing(job, hash: "late") : new(Held(job));
         var last = (await Search(runs: 10)).Records[^1];
-        Assert.Equal(RunVerdict.Undecided, last.Verdict);
+        Assert.Equal(VerdictKind.Undecided, last.Verdict);
         Assert.Contains("was not confirmed", last.Sentence, StringComparison.Ordinal);
     }
 
@@ -106,7 +107,7 @@ public sealed class SeedSearchTests : IDisposable
         _workers.OnStorm = (job, _) => job.Seed == 3 ? throw new CannotSimulate("It died.") : new(Held(job));
         var (records, trouble) = await Search(runs: 10);
         Assert.Equal("It died.", trouble);
-        Assert.Equal([RunVerdict.Holds, RunVerdict.Holds, RunVerdict.Undecided], records.Select(record => record.Verdict));
+        Assert.Equal([VerdictKind.Holds, VerdictKind.Holds, VerdictKind.Undecided], records.Select(record => record.Verdict));
     }
 
     [Fact]
@@ -116,7 +117,7 @@ public sealed class SeedSearchTests : IDisposable
             ? new(TestRecord.NotMade("Fake", job.Seed, "", "A step does not end.")) { IsLast = true }
             : new(Held(job));
         var (records, _) = await Search(runs: 5, request => request with { GoesOn = _ => true });
-        Assert.Equal([3], records.Where(record => record.Verdict == RunVerdict.Undecided).Select(record => record.Seed));
+        Assert.Equal([3], records.Where(record => record.Verdict == VerdictKind.Undecided).Select(record => record.Seed));
         Assert.Equal((5, 2), (records.Count, _workers.Started));
     }
 
@@ -134,7 +135,7 @@ public sealed class SeedSearchTests : IDisposable
         };
         var (records, trouble) = await Search(runs: 10);
         Assert.Equal("The simulation was interrupted.", trouble);
-        Assert.Equal((4, RunVerdict.Undecided), (records.Count, records[^1].Verdict));
+        Assert.Equal((4, VerdictKind.Undecided), (records.Count, records[^1].Verdict));
     }
 
     [Fact]
@@ -146,7 +147,7 @@ public sealed class SeedSearchTests : IDisposable
             return Failing(job);
         };
         var only = Assert.Single((await Search(runs: 10)).Records);
-        Assert.Equal(RunVerdict.Undecided, only.Verdict);
+        Assert.Equal(VerdictKind.Undecided, only.Verdict);
         Assert.Contains("was not confirmed", only.Sentence, StringComparison.Ordinal);
     }
 
@@ -156,7 +157,7 @@ public sealed class SeedSearchTests : IDisposable
         _workers.OnStorm = (job, _) => job.Storm?.CountFaults() == 0 ? new(Held(job)) : Failing(job);
         _view.OnProgress = text => InterruptIf(text.Contains("1 fault", StringComparison.Ordinal));
         var only = Assert.Single((await Search(runs: 10, request => request with { ShrinkTime = TimeSpan.FromHours(1) })).Records);
-        Assert.Equal(RunVerdict.Broken, only.Verdict);
+        Assert.Equal(VerdictKind.Violated, only.Verdict);
         Assert.Equal(1, StormFile.Load(only.Replay!).Storm!.CountFaults());
         Assert.Contains(_view.Warnings, warning => warning.StartsWith("Shrinking was cut short", StringComparison.Ordinal));
     }
@@ -177,7 +178,7 @@ public sealed class SeedSearchTests : IDisposable
     {
         var request = new ClusterRequest(_workers.Application.Request, new StormOptions("crash"), 1, runs, _workers.Root)
         {
-            GoesOn = record => record.Verdict == RunVerdict.Holds,
+            GoesOn = record => record.Verdict == VerdictKind.Holds,
         };
         var pool = new WorkerPool(_workers);
         var search = new SeedSearch(pool, change?.Invoke(request) ?? request, _view, _ctrlC.Token);

@@ -1,5 +1,5 @@
 using ActorLab.Applications;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Applications;
 

@@ -3,8 +3,9 @@ using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Applications;
 
@@ -119,13 +120,13 @@ public sealed class StormTests
         var (fault, operation) = (FaultSpans.FaultsOf(storm.Plan)[2], storm.Operations[7]);
         var broken = TestRecord.NotMade("shop", 1, "", "") with
         {
-            Verdict = RunVerdict.Broken,
+            Verdict = VerdictKind.Violated,
             Failure = "Set",
         };
 
         // Without the operation it fails too, but in another way.
         var shrinker = new StormShrinker(storm, broken, trial => Task.FromResult(
-            !trial.Plan.Schedule.Contains(fault) ? broken with { Verdict = RunVerdict.Holds }
+            !trial.Plan.Schedule.Contains(fault) ? broken with { Verdict = VerdictKind.Holds }
             : trial.Operations.Contains(operation) ? broken
             : broken with { Failure = "Other" }), _ => { });
         var smallest = await shrinker.Shrink(CancellationToken.None);
@@ -138,11 +139,11 @@ public sealed class StormTests
     public async Task A_failure_that_needs_one_fault_is_shrunk_without_a_run_of_full_length()
     {
         var storm = Draw(1, "crash=10s");
-        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
+        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = VerdictKind.Violated, Failure = "Set" };
         var shrinker = new StormShrinker(storm, broken, trial =>
         {
             Assert.True(trial.Time < storm.Time * 0.75);
-            return Task.FromResult(trial.CountFaults() > 0 ? broken : broken with { Verdict = RunVerdict.Holds });
+            return Task.FromResult(trial.CountFaults() > 0 ? broken : broken with { Verdict = VerdictKind.Holds });
         }, _ => { });
         var smallest = await shrinker.Shrink(CancellationToken.None);
         Assert.InRange(Assert.Single(FaultSpans.FaultsOf(smallest.Plan)).At.TotalSeconds, 2, 3);
@@ -152,10 +153,10 @@ public sealed class StormTests
     public async Task A_reset_that_does_harm_in_few_seeds_is_shrunk_to_one_operation()
     {
         var storm = Draw(1, "reset=10s");
-        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
+        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = VerdictKind.Violated, Failure = "Set" };
         static bool Fails(Storm trial) => trial.CountFaults() > 0 && trial.Operations.Count >= (trial.Seed % 10 == 0 ? 1 : 5);
         var shrinker = new StormShrinker(
-            storm, broken, trial => Task.FromResult(Fails(trial) ? broken : broken with { Verdict = RunVerdict.Holds }), _ => { });
+            storm, broken, trial => Task.FromResult(Fails(trial) ? broken : broken with { Verdict = VerdictKind.Holds }), _ => { });
         Assert.Equal("1 fault and 1 operation", (await shrinker.Shrink(CancellationToken.None)).Size());
     }
 
@@ -163,7 +164,7 @@ public sealed class StormTests
     public async Task A_failure_that_any_earlier_change_averts_is_cut_off_after_its_cause()
     {
         var storm = Draw(1, "crash=10s");
-        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
+        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = VerdictKind.Violated, Failure = "Set" };
         var cause = storm.Operations[storm.Operations.Count / 3].At;
         object[] Before(Storm one) =>
             [one.Seed, .. one.Plan.Schedule.Where(fault => fault.At <= cause), .. one.Operations.Where(asked => asked.At <= cause)];
@@ -172,7 +173,7 @@ public sealed class StormTests
         var shrinker = new StormShrinker(storm, broken, async trial =>
         {
             await (++trials == 7 ? over.CancelAsync() : Task.CompletedTask);
-            return Before(trial).SequenceEqual(Before(storm)) ? broken : broken with { Verdict = RunVerdict.Holds };
+            return Before(trial).SequenceEqual(Before(storm)) ? broken : broken with { Verdict = VerdictKind.Holds };
         }, _ => { });
         var smallest = await shrinker.Shrink(over.Token);
         Assert.InRange(smallest.Time, cause, cause + TimeSpan.FromSeconds(3));
@@ -184,10 +185,10 @@ public sealed class StormTests
     {
         var storm = Draw(1, "none");
         var (first, last) = (storm.Operations[0], storm.Operations[^1]);
-        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
+        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = VerdictKind.Violated, Failure = "Set" };
         bool Fails(Storm trial) => trial.Nodes != 1 && trial.Operations.Count(one => one.Seed == first.Seed || one.Seed == last.Seed) == 2;
         var shrinker = new StormShrinker(
-            storm, broken, trial => Task.FromResult(Fails(trial) ? broken : broken with { Verdict = RunVerdict.Holds }), _ => { })
+            storm, broken, trial => Task.FromResult(Fails(trial) ? broken : broken with { Verdict = VerdictKind.Holds }), _ => { })
         {
             Nodes = 3,
             MinNodes = 1,
@@ -203,10 +204,10 @@ public sealed class StormTests
     [InlineData(false)]
     public async Task A_fresh_node_stays_only_if_the_failure_needs_it(bool isNeeded)
     {
-        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
+        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = VerdictKind.Violated, Failure = "Set" };
         var shrinker = new StormShrinker(
             Draw(1, "none") with { AddsFreshNode = true }, broken,
-            trial => Task.FromResult(trial.AddsFreshNode || !isNeeded ? broken : broken with { Verdict = RunVerdict.Holds }), _ => { });
+            trial => Task.FromResult(trial.AddsFreshNode || !isNeeded ? broken : broken with { Verdict = VerdictKind.Holds }), _ => { });
         Assert.Equal(isNeeded, (await shrinker.Shrink(CancellationToken.None)).AddsFreshNode);
     }
 
@@ -214,7 +215,7 @@ public sealed class StormTests
     public async Task No_storm_is_tried_twice_and_the_threads_do_not_change_the_result()
     {
         var storm = Draw(1, "crash=10s,partition=10s");
-        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = RunVerdict.Broken, Failure = "Set" };
+        var broken = TestRecord.NotMade("shop", 1, "", "") with { Verdict = VerdictKind.Violated, Failure = "Set" };
         var results = new HashSet<string>();
         foreach (var threads in new[] { 1, 2, 5 })
         {
@@ -223,7 +224,7 @@ public sealed class StormTests
             {
                 Assert.True(tried.Add(trial.ToJson()));
                 var fails = trial.CountFaults() >= 2 && trial.Operations.Count(one => one.Number % 3 == trial.Seed % 3) >= 3;
-                return Task.FromResult(fails ? broken : broken with { Verdict = RunVerdict.Holds });
+                return Task.FromResult(fails ? broken : broken with { Verdict = VerdictKind.Holds });
             }, _ => { })
             {
                 Threads = threads,
@@ -243,10 +244,10 @@ public sealed class StormTests
         var workload = new AppWorkload(Shop);
         var last = storm.Operations[^1];
         var key = workload.KeyOf(last);
-        var broken = TestRecord.NotMade("shop", 1, "", $"For key {key}, a write is lost.") with { Verdict = RunVerdict.Broken };
+        var broken = TestRecord.NotMade("shop", 1, "", "A write is lost.") with { Verdict = VerdictKind.Violated, FailedKey = key };
         var smaller = new List<Storm>();
         var shrinker = new StormShrinker(
-            storm, broken, trial => Task.FromResult(trial.Operations.Contains(last) ? broken : broken with { Verdict = RunVerdict.Holds }),
+            storm, broken, trial => Task.FromResult(trial.Operations.Contains(last) ? broken : broken with { Verdict = VerdictKind.Holds }),
             smaller.Add)
         {
             KeyOf = workload.KeyOf,
@@ -258,7 +259,7 @@ public sealed class StormTests
 
     [Theory]
     [InlineData("""{"seededRun": 2}""", "use a newer ActorLab")]
-    [InlineData("""{"seededRun": 1, "app": {"apps": ["shop.cs"]}}""", "lacks its application or its storm")]
+    [InlineData("""{"seededRun": 1, "app": {"apps": ["shop.cs"]}}""", "lacks its application or its fault schedule")]
     [InlineData("""{"seededRun": 1, "app": {"apps": [""", "is not a whole run")]
     public void A_damaged_file_is_refused(string json, string sentence)
     {

@@ -1,5 +1,5 @@
 using ActorLab.Applications;
-using ActorLab.Lab;
+using ActorLab.Checking;
 
 namespace ActorLab.Tests.Applications;
 
@@ -15,9 +15,9 @@ public sealed class KnownTestsTests
         var known = KnownTests.Read(file);
         File.Delete(file);
 
-        Assert.Equal([RunVerdict.Holds, RunVerdict.NotReached], listed.Select(test => known.Mark(test).Counts));
-        Assert.Equal(RunVerdict.Broken, known.Mark(Test("Later", TestStatus.Flaky)).Counts);
-        Assert.Equal(RunVerdict.Broken, known.Mark(Test("Udp", TestStatus.AlwaysFailing)).Counts);
+        Assert.Equal([VerdictKind.Holds, VerdictKind.NotJudged], listed.Select(test => known.Mark(test).Counts));
+        Assert.Equal(VerdictKind.Violated, known.Mark(Test("Later", TestStatus.Flaky)).Counts);
+        Assert.Equal(VerdictKind.Violated, known.Mark(Test("Udp", TestStatus.AlwaysFailing)).Counts);
     }
 
     private static TestVerdict Test(string name, TestStatus status) => new(name, "Tests", status, "It has\ntwo lines.");

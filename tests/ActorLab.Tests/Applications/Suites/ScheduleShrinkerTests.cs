@@ -1,5 +1,5 @@
 using ActorLab.Applications;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Seeded;
 
 namespace ActorLab.Tests.Applications;

@@ -1,6 +1,7 @@
 using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 using ActorLab.Seeded;
 using static ActorLab.Tests.Applications.FakeWorkers;
 
@@ -75,7 +76,7 @@ public sealed class TestSearchTests : IDisposable
     {
         _method.OnTest = (job, _) => job.Seed >= 6 ? Failing(job) : Passing(job);
         var records = await Method(seed: 1, runs: 100);
-        Assert.Equal((6, RunVerdict.Broken), (records.Count, records[^1].Verdict));
+        Assert.Equal((6, VerdictKind.Violated), (records.Count, records[^1].Verdict));
         Assert.Equal(_method.Application.Request.Subject, StormFile.Load(records[^1].Replay!).App.Subject);
     }
 
@@ -84,7 +85,7 @@ public sealed class TestSearchTests : IDisposable
     {
         _method.OnTest = (job, _) => Failing(job);
         var records = await Method(seed: 1, runs: 50, SearchEnd.Never);
-        Assert.Equal(50, records.Count(record => record.Verdict == RunVerdict.Broken));
+        Assert.Equal(50, records.Count(record => record.Verdict == VerdictKind.Violated));
     }
 
     [Fact]
@@ -102,7 +103,7 @@ public sealed class TestSearchTests : IDisposable
         };
         await Method(seed: 1, runs: 20);
         var alone = Assert.Single(await Method(seed: 14, runs: 1));
-        Assert.Equal((14, RunVerdict.Holds, 3), (alone.Seed, alone.Verdict, schedules.Count));
+        Assert.Equal((14, VerdictKind.Holds, 3), (alone.Seed, alone.Verdict, schedules.Count));
         Assert.Single(schedules.Distinct());
     }
 
@@ -111,7 +112,7 @@ public sealed class TestSearchTests : IDisposable
     {
         _method.OnTest = (job, worker) => Passing(job) with { Record = Held(job, hash: $"{worker.EarlierRuns}") };
         var last = (await Method(seed: 1, runs: 10))[^1];
-        Assert.Equal(RunVerdict.Undecided, last.Verdict);
+        Assert.Equal(VerdictKind.Undecided, last.Verdict);
         Assert.Contains("Two runs of seed 2 differ", last.Sentence, StringComparison.Ordinal);
     }
 
@@ -120,7 +121,7 @@ public sealed class TestSearchTests : IDisposable
     {
         _method.OnTest = (job, _) => Failing(job) with { Lacked = "There is no Redis." };
         var only = Assert.Single(await Method(seed: 1, runs: 100));
-        Assert.Equal(RunVerdict.Undecided, only.Verdict);
+        Assert.Equal(VerdictKind.Undecided, only.Verdict);
         Assert.StartsWith("There is no Redis.", only.Sentence, StringComparison.Ordinal);
     }
 
@@ -130,7 +131,7 @@ public sealed class TestSearchTests : IDisposable
         _method.OnTest = InterruptedAt(seed: 5);
         var search = new MethodSearch(_method, RequestFor(_method, 1, 30), new FakeSearchView(), _ctrlC.Token);
         await Assert.ThrowsAsync<CommandFailed>(() => search.Run(spread: null));
-        Assert.Equal((5, RunVerdict.Undecided, 0), (search.Records.Count, search.Records[^1].Verdict, _method.Running));
+        Assert.Equal((5, VerdictKind.Undecided, 0), (search.Records.Count, search.Records[^1].Verdict, _method.Running));
     }
 
     private static TestOutcome Passing(TestJob job) =>

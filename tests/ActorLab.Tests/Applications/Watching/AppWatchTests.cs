@@ -1,6 +1,7 @@
-using ActorLab.Applications;
+using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Applications;
 
@@ -29,12 +30,12 @@ public sealed class AppWatchTests
         bool IsLost(WatchedRequest request) =>
             request.Kind == kind && request.Node == (node ?? request.Node) && request.Key == (key ?? request.Key);
         Load(5, _ => false);
-        Assert.Equal(RunVerdict.Holds, Recovered.Verdict);
+        Assert.Equal(VerdictKind.Holds, Recovered.Verdict);
         Load(39, IsLost);
-        Assert.Equal(RunVerdict.Undecided, Recovered.Verdict);
+        Assert.Equal(VerdictKind.Undecided, Recovered.Verdict);
         Load(3, IsLost);
         Load(60, _ => false);
-        Assert.Equal(RunVerdict.Broken, Recovered.Verdict);
+        Assert.Equal(VerdictKind.Violated, Recovered.Verdict);
         Assert.Contains(words, Recovered.Sentence, StringComparison.Ordinal);
     }
 
@@ -46,17 +47,17 @@ public sealed class AppWatchTests
         Load(5, _ => false);
         Load(300, _ => true, hasFaults, isAnyDown);
         Load(39, _ => true);
-        Assert.Equal(RunVerdict.Undecided, Recovered.Verdict);
+        Assert.Equal(VerdictKind.Undecided, Recovered.Verdict);
         Load(11, _ => false);
-        Assert.Equal(RunVerdict.Holds, Recovered.Verdict);
+        Assert.Equal(VerdictKind.Holds, Recovered.Verdict);
     }
 
     [Fact]
     public void What_has_never_answered_has_not_failed_to_recover()
     {
-        Assert.Equal(RunVerdict.NotReached, Recovered.Verdict);
+        Assert.Equal(VerdictKind.NotJudged, Recovered.Verdict);
         Load(300, _ => true);
-        Assert.Equal(RunVerdict.Undecided, Recovered.Verdict);
+        Assert.Equal(VerdictKind.Undecided, Recovered.Verdict);
     }
 
     [Fact]
@@ -64,9 +65,9 @@ public sealed class AppWatchTests
     {
         Load(5, _ => false);
         var first = _watch.Begin(new("n1", "") { Kind = "ticket" }, _now);
-        Assert.Equal(RunVerdict.Undecided, Recovered.Verdict);
+        Assert.Equal(VerdictKind.Undecided, Recovered.Verdict);
         _watch.End(first, _now, Outcome.Ok, "");
-        Assert.Equal(RunVerdict.Holds, Recovered.Verdict);
+        Assert.Equal(VerdictKind.Holds, Recovered.Verdict);
     }
 
     [Fact]
@@ -74,7 +75,7 @@ public sealed class AppWatchTests
     {
         Load(5, _ => false);
         Add(1, Outcome.Unknown);
-        Assert.Equal(RunVerdict.NotReached, Recovered.Verdict);
+        Assert.Equal(VerdictKind.NotJudged, Recovered.Verdict);
     }
 
     [Fact]
@@ -82,7 +83,7 @@ public sealed class AppWatchTests
     {
         Read(0L);
         Add(5);
-        Assert.DoesNotContain(_watch.Verdicts(_now).Except([Recovered]), verdict => verdict.Verdict == RunVerdict.Holds);
+        Assert.DoesNotContain(_watch.Verdicts(_now).Except([Recovered]), verdict => verdict.Verdict == VerdictKind.Holds);
     }
 
     [Theory]
@@ -96,7 +97,7 @@ public sealed class AppWatchTests
         Add(5);
         Add(3, Outcome.Unknown);
         Read(value);
-        Assert.Equal(holds ? RunVerdict.Holds : RunVerdict.Broken, Writes.Verdict);
+        Assert.Equal(holds ? VerdictKind.Holds : VerdictKind.Violated, Writes.Verdict);
     }
 
     [Fact]
@@ -107,7 +108,7 @@ public sealed class AppWatchTests
         var read = _watch.Begin(new("n1", "read") { Kind = "read", Key = "a" }, ++_now);
         Add(3);
         _watch.End(read, ++_now, Outcome.Ok, "5", 5L);
-        Assert.Equal(RunVerdict.Holds, Writes.Verdict);
+        Assert.Equal(VerdictKind.Holds, Writes.Verdict);
     }
 
     [Fact]
@@ -116,9 +117,9 @@ public sealed class AppWatchTests
         Add(5);
         Look([Sees("n1", "n1", "n2"), Sees("n2", "n2")]);
         Read(0L);
-        Assert.Equal(RunVerdict.Undecided, Writes.Verdict);
+        Assert.Equal(VerdictKind.Undecided, Writes.Verdict);
         Read(5L);
-        Assert.Equal(RunVerdict.Holds, Writes.Verdict);
+        Assert.Equal(VerdictKind.Holds, Writes.Verdict);
     }
 
     [Fact]
@@ -128,11 +129,11 @@ public sealed class AppWatchTests
         Look(Whole);
         Add(5);
         Read(105L);
-        Assert.Equal(RunVerdict.Holds, Writes.Verdict);
+        Assert.Equal(VerdictKind.Holds, Writes.Verdict);
         Add(3);
         Read(105L);
         Read(108L);
-        Assert.Equal(RunVerdict.Broken, Writes.Verdict);
+        Assert.Equal(VerdictKind.Violated, Writes.Verdict);
     }
 
     [Fact]
@@ -142,12 +143,12 @@ public sealed class AppWatchTests
         Look(Whole);
         Add(7, isOfSet: true);
         Read(new long[] { 1, 7 });
-        Assert.Equal(RunVerdict.Holds, Writes.Verdict);
+        Assert.Equal(VerdictKind.Holds, Writes.Verdict);
         Read(new long[] { 1 });
         Assert.True(_watch.IsInDoubt("a"));
         Look(Whole, afterSeconds: 40);
         Read(new long[] { 1 });
-        Assert.Equal(RunVerdict.Broken, Writes.Verdict);
+        Assert.Equal(VerdictKind.Violated, Writes.Verdict);
         Assert.Contains("element 7 is lost", Writes.Sentence, StringComparison.Ordinal);
     }
 
@@ -155,13 +156,13 @@ public sealed class AppWatchTests
     public void Only_two_clusters_that_outlast_the_faults_are_broken()
     {
         Look(Whole);
-        Assert.Equal(RunVerdict.Holds, OneCluster.Verdict);
+        Assert.Equal(VerdictKind.Holds, OneCluster.Verdict);
         Look(Split, hasFaults: true);
         Look(Split, afterSeconds: 100);
-        Assert.Equal(RunVerdict.Undecided, OneCluster.Verdict);
+        Assert.Equal(VerdictKind.Undecided, OneCluster.Verdict);
         Look(Split, afterSeconds: 20);
         Look(Whole);
-        Assert.Equal(RunVerdict.Broken, OneCluster.Verdict);
+        Assert.Equal(VerdictKind.Violated, OneCluster.Verdict);
     }
 
     [Fact]
@@ -170,7 +171,7 @@ public sealed class AppWatchTests
         SeenCluster[] waiting = [new("n1", [new("n1", "Up", true), new("n2", "Up", false)]), Sees("n3"), new("n4", null)];
         Look(waiting);
         Look(waiting, afterSeconds: 3_600);
-        Assert.Equal((RunVerdict.Undecided, "n1 sees n2 as unreachable."), (OneCluster.Verdict, OneCluster.Sentence));
+        Assert.Equal((VerdictKind.Undecided, "n1 sees n2 as unreachable."), (OneCluster.Verdict, OneCluster.Sentence));
     }
 
     [Fact]

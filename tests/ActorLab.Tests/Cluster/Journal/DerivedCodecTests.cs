@@ -90,7 +90,7 @@ public sealed class DerivedCodecTests
 
     [Fact]
     public void Everything_that_ships_has_codecs() => Assert.All(
-        AlgorithmIndex.Families, family => Assert.Null(DerivedCodec.WhyNot(family.With())));
+        AlgorithmIndex.Families, family => Assert.Null(family.With().WhyNotEncodable()));
 
     private static RoleBinding RoleOf<T>()
         where T : class => RoleBinding.Of(new Shop<T>());

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using ActorLab.Lab;
+using ActorLab.Cluster;
 
 namespace ActorLab.Tests.Lab;
 

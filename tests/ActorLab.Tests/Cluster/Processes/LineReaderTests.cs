@@ -1,5 +1,5 @@
 using System.Text;
-using ActorLab.Lab;
+using ActorLab.Cluster;
 using CsCheck;
 
 namespace ActorLab.Tests.Lab;

@@ -30,7 +30,7 @@ public sealed class FileArgumentsTests
         Assert.Contains("cannot be read", Refusal(Path.GetTempPath()), StringComparison.Ordinal);
         var path = Path.GetTempFileName();
         await File.WriteAllTextAsync(path, "12345678901");
-        Assert.Contains("the text is longer than 10 bytes", Refusal(path), StringComparison.Ordinal);
+        Assert.Contains("The text is longer than 10 bytes", Refusal(path), StringComparison.Ordinal);
         await File.WriteAllBytesAsync(path, [0xff, 0xfe, 0x00]);
         Assert.Contains("Line 1: this is not valid UTF-16", Refusal(path), StringComparison.Ordinal);
         await File.WriteAllBytesAsync(path, [(byte)'a', (byte)'\n', 0xe9]);

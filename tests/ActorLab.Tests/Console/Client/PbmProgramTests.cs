@@ -64,14 +64,14 @@ public class PbmProgramTests
     }
 
     [Fact]
-    public async Task A_script_runs_however_it_was_saved_and_ends_where_it_is_no_text()
+    public async Task A_script_may_have_a_byte_order_mark_and_is_refused_in_Latin1()
     {
         await using var lab = await TestLab.Start();
         var prompt = $"[{lab.Address}] pbm> ";
         Assert.Equal((0, $"{prompt}echo say café\ncafé\n", ""), await lab.Pbm(Saved("echo say café\r\n", new UTF8Encoding(true))));
         Assert.Equal((0, $"{prompt}echo say café\ncafé\n", ""), await lab.Pbm(Saved("echo say café\r\n", Encoding.Unicode)));
         Assert.Equal(
-            (2, $"{prompt}echo say a\na\n", "Line 2: this is not valid UTF-8, the expected encoding.\n"),
+            (2, "", "Line 2: this is not valid UTF-8, so save the file as UTF-8.\n"),
             await lab.Pbm(Saved("echo say a\necho say café\n", Encoding.Latin1)));
 
         static TextReader Saved(string script, Encoding encoding) =>

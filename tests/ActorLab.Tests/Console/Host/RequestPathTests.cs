@@ -1,5 +1,5 @@
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Exhibits;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 

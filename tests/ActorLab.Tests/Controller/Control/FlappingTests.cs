@@ -1,6 +1,6 @@
 using System.Diagnostics;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Tests.Lab;
 

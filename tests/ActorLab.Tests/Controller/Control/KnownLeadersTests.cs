@@ -1,4 +1,4 @@
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Tests.Lab;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Tests.Lab;
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Lab;
 using Akka.Configuration;
 
@@ -113,7 +114,7 @@ public sealed class ScenarioBoardTests : IDisposable
         TimeSpan.FromSeconds(2));
 
     /// <summary>A node takes what is newer than what it has.</summary>
-    private ScenarioBoard Board(DataFolder folder, Supervisor supervisor) => new(folder, supervisor, ConfigurationFactory.Empty, (node, plans, _) =>
+    private ScenarioBoard Board(DataFolder folder, Supervisor supervisor) => new(AlgorithmIndex.Catalogue, folder, supervisor, ConfigurationFactory.Empty, (node, plans, _) =>
         _refusals.TryGetValue(node, out var sentence)
             ? Task.FromException<long>(new NodeSilent(sentence))
             : Task.FromResult(_versions.AddOrUpdate(node, plans.Version, (_, version) => Math.Max(version, plans.Version))));

@@ -1,6 +1,6 @@
 using System.Runtime.Versioning;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Tests.Lab;
 

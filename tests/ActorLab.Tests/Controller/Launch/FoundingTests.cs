@@ -1,5 +1,5 @@
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Tests.Lab;
 

@@ -1,5 +1,6 @@
 using ActorLab.Console;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Tests.Logs;
 

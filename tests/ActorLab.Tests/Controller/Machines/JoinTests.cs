@@ -1,5 +1,6 @@
 using System.Net;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Lab;
 using Microsoft.AspNetCore.Http;
 

@@ -1,7 +1,9 @@
 using System.Text.Json;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Machines;
 
@@ -18,7 +20,7 @@ public sealed class SpreadTests
     {
         var plan = planFile is null ? null : FaultJson.Read(await File.ReadAllTextAsync(Path.Combine(Architecture.Repository.Root, planFile)));
         var request = Request(name) with { Plan = plan, Time = TimeSpan.FromSeconds(plan is null ? 4 : 16) };
-        var (scenario, options) = request.Build();
+        var (scenario, options) = request.Build(AlgorithmIndex.Known);
         var parts = new SimulationSummary(scenario, options);
         foreach (var (skip, count) in new[] { (1, 2), (0, 1) })
         {

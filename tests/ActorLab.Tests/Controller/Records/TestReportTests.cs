@@ -1,7 +1,10 @@
 using System.Xml.Linq;
+using ActorLab.Checking;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 using static ActorLab.Testing.Names;
 
 namespace ActorLab.Tests.Runs;
@@ -15,7 +18,7 @@ public sealed class TestReportTests
     [Fact]
     public void Text_of_users_and_nodes_stays_text_on_the_page()
     {
-        var result = ResultOf(new RunFinding(Markup, Basis.Turns, RunVerdict.Broken, Markup) { At = 10 });
+        var result = ResultOf(new RunFinding(Markup, Basis.Turns, VerdictKind.Violated, Markup) { At = 10 });
         var record = TestRecord.Of(Request with { Name = Markup }, Markup, 1, result);
 
         var html = new TestPage(record, result, [new LogLine(0, Markup, Markup, Markup, Markup)], null).ToPage().ToHtml();
@@ -28,7 +31,7 @@ public sealed class TestReportTests
     [Fact]
     public void JUnit_counts_an_undecided_run_as_an_error()
     {
-        var runs = new[] { RunVerdict.Holds, RunVerdict.Broken, RunVerdict.Undecided }.Select(verdict => RecordOf(verdict, Markup)).ToList();
+        var runs = new[] { VerdictKind.Holds, VerdictKind.Violated, VerdictKind.Undecided }.Select(verdict => RecordOf(verdict, Markup)).ToList();
 
         var suite = XDocument.Parse(JUnitFile.Of("lab test", runs).ToString()).Root!.Element("testsuite")!;
 
@@ -45,7 +48,7 @@ public sealed class TestReportTests
     [InlineData("A A ?", "still there: A")]
     public void The_list_tells_what_became_of_a_failure(string runs, string trend) => Assert.Equal(trend, TestTrend.Of(
     [
-        .. runs.Split(' ').Select(word => RecordOf(word switch { "ok" => RunVerdict.Holds, "?" => RunVerdict.Undecided, _ => RunVerdict.Broken }, word)),
+        .. runs.Split(' ').Select(word => RecordOf(word switch { "ok" => VerdictKind.Holds, "?" => VerdictKind.Undecided, _ => VerdictKind.Violated }, word)),
     ]).Text);
 
     [Fact]
@@ -55,7 +58,7 @@ public sealed class TestReportTests
         try
         {
             var (whole, damaged) = (root.CreateSubdirectory("raft/1").FullName, root.CreateSubdirectory("raft/2").FullName);
-            TestFolder.WriteResult(RecordOf(RunVerdict.Broken, "A") with { Folder = whole });
+            TestFolder.WriteResult(RecordOf(VerdictKind.Violated, "A") with { Folder = whole });
             File.WriteAllText(Path.Combine(damaged, TestFolder.Result), "{\"name\": \"ra");
             var remarks = new List<string>();
 
@@ -68,7 +71,7 @@ public sealed class TestReportTests
         }
     }
 
-    private static TestRecord RecordOf(RunVerdict verdict, string judge) =>
+    private static TestRecord RecordOf(VerdictKind verdict, string judge) =>
         TestRecord.Of(Request, "", 1, ResultOf(new RunFinding(judge, Basis.Turns, verdict, judge)));
 
     private static RunResult ResultOf(RunFinding finding) => new(

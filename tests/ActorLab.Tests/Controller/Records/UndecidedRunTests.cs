@@ -1,6 +1,7 @@
+using ActorLab.Checking;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Tests.Runs;
 
@@ -38,7 +39,7 @@ public sealed class UndecidedRunTests : IDisposable
 
         var record = FailedStart.Keep(Request, _folder, "It was not ready.");
 
-        Assert.Equal((RunVerdict.Undecided, "n2: IOException: no disk"), (record.Verdict, record.LastError));
+        Assert.Equal((VerdictKind.Undecided, "n2: IOException: no disk"), (record.Verdict, record.LastError));
         Assert.Contains("waiting", Report);
     }
 }

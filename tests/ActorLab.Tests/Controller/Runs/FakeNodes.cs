@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Runs;
 
@@ -27,7 +29,7 @@ internal sealed class FakeNodes : IRunNodes, IWorkload
     /// <summary>Whether a message is lost whenever somebody looks at a cut.</summary>
     public bool TalksOverCuts { get; init; } = true;
 
-    public Seq<RunFinding> Findings { get; set; } = [new("Own", Basis.Turns, RunVerdict.Holds, "It held.")];
+    public Seq<RunFinding> Findings { get; set; } = [new("Own", Basis.Turns, VerdictKind.Holds, "It held.")];
 
     /// <summary>How each attempt to write after the run ends; null for a workload without writes.</summary>
     public Func<int, CallEnd>? WriteEnds { get; set; }

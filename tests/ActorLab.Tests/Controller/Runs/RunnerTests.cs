@@ -1,5 +1,7 @@
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 using static ActorLab.Testing.Names;
 
 namespace ActorLab.Tests.Runs;
@@ -13,7 +15,7 @@ public sealed class RunnerTests
     {
         var result = await Do(new FakeNodes().Run(new ScriptedFault(TimeSpan.Zero, new FaultAction.Crash(n1))));
 
-        Assert.Equal(RunVerdict.Holds, result.Verdict);
+        Assert.Equal(VerdictKind.Holds, result.Verdict);
         Assert.StartsWith("killed n1, the leader", Assert.Single(result.Faults).Effect);
         Assert.All(result.Recovery!.Served, node => Assert.NotNull(node.After));
         Assert.All(
@@ -27,7 +29,7 @@ public sealed class RunnerTests
     {
         var result = await Do(new FakeNodes { Refuses = node => node == n2 }.Run() with { RecoversWithin = TimeSpan.FromSeconds(2) });
 
-        Assert.Equal(RunVerdict.Broken, result.Verdict);
+        Assert.Equal(VerdictKind.Violated, result.Verdict);
         Assert.Matches(@"^Recovery: n2 did not serve within 2s, .* No leader is known\.$", result.Sentence);
     }
 
@@ -40,7 +42,7 @@ public sealed class RunnerTests
 
         var result = await Do(nodes.Run() with { Pace = new Pace(1, 300), RecoversWithin = TimeSpan.FromSeconds(6) });
 
-        Assert.Equal(RunVerdict.Holds, result.Verdict);
+        Assert.Equal(VerdictKind.Holds, result.Verdict);
     }
 
     [Theory]
@@ -54,7 +56,7 @@ public sealed class RunnerTests
 
         var result = await Do(nodes.Run(CutOffN1) with { Quiet = quiet, RecoversWithin = TimeSpan.FromSeconds(isSilent ? 2 : 20) });
 
-        Assert.Equal(isSilent ? RunVerdict.Broken : RunVerdict.Holds, result.Verdict);
+        Assert.Equal(isSilent ? VerdictKind.Violated : VerdictKind.Holds, result.Verdict);
         Assert.Matches(isSilent ? @"^Recovery: n2 did not serve .* n2 did not answer\.$" : "Recovery held", result.Sentence);
     }
 
@@ -66,7 +68,7 @@ public sealed class RunnerTests
         var idle = await Do(new FakeNodes { TalksOverCuts = false }.Run(CutOffN1) with { NeedsFault = true });
         var cut = await Do(new FakeNodes { TalksOverCuts = true }.Run(CutOffN1) with { NeedsFault = true });
 
-        Assert.Equal((RunVerdict.Undecided, RunVerdict.Undecided, RunVerdict.Holds), (spared.Verdict, idle.Verdict, cut.Verdict));
+        Assert.Equal((VerdictKind.Undecided, VerdictKind.Undecided, VerdictKind.Holds), (spared.Verdict, idle.Verdict, cut.Verdict));
         Assert.StartsWith("Faults Strike: No fault struck", spared.Sentence);
     }
 
@@ -75,7 +77,7 @@ public sealed class RunnerTests
     {
         var served = new History([new HistoryOperation(new Address(n1, "client"), 1, "get", 0, 1, Outcome.Ok, "")]);
 
-        Assert.Equal(RunVerdict.Undecided, new Recovery([(n1, 5), (n2, null)], AllUp: null, TimeSpan.FromSeconds(1)).Judge(served).Verdict);
+        Assert.Equal(VerdictKind.Undecided, new Recovery([(n1, 5), (n2, null)], AllUp: null, TimeSpan.FromSeconds(1)).Judge(served).Verdict);
     }
 
     [Fact]
@@ -85,8 +87,8 @@ public sealed class RunnerTests
         var history = new History([first, first with { Number = 2, Outcome = Outcome.Failed, Reason = "It has left." }]);
         var recovery = new Recovery([(n1, null)], AllUp: 0, TimeSpan.FromSeconds(1));
 
-        Assert.Equal(RunVerdict.Broken, recovery.Judge(history).Verdict);
-        Assert.Equal(RunVerdict.Undecided, recovery.Judge(history, canAlwaysSucceed: false).Verdict);
+        Assert.Equal(VerdictKind.Violated, recovery.Judge(history).Verdict);
+        Assert.Equal(VerdictKind.Undecided, recovery.Judge(history, canAlwaysSucceed: false).Verdict);
     }
 
     [Fact]
@@ -94,24 +96,24 @@ public sealed class RunnerTests
     {
         var result = await Do(new FakeNodes { Refuses = _ => true }.Run() with { RecoversWithin = TimeSpan.FromMilliseconds(200) });
 
-        Assert.Equal(RunVerdict.Undecided, result.Verdict);
+        Assert.Equal(VerdictKind.Undecided, result.Verdict);
         Assert.StartsWith("No operation succeeded", result.Sentence);
     }
 
     [Fact]
     public async Task Recovery_alone_is_not_green() =>
-        Assert.Equal(RunVerdict.Undecided, (await Do(new FakeNodes { Findings = [new("Own", Basis.Turns, RunVerdict.NotReached, "")] }.Run())).Verdict);
+        Assert.Equal(VerdictKind.Undecided, (await Do(new FakeNodes { Findings = [new("Own", Basis.Turns, VerdictKind.NotJudged, "")] }.Run())).Verdict);
 
     [Theory]
     [InlineData(false, false)]
     [InlineData(true, true)]
     public async Task Turns_that_were_not_judged_matter_only_without_a_judge_of_the_history(bool hasJudge, bool holds)
     {
-        var run = new FakeNodes { Findings = [new("Own", Basis.Turns, RunVerdict.Undecided, "The feed has a gap.")] }.Run();
+        var run = new FakeNodes { Findings = [new("Own", Basis.Turns, VerdictKind.Undecided, "The feed has a gap.")] }.Run();
 
-        var result = await Do(hasJudge ? run with { Judges = [(_, _) => new RunFinding("Echo", Basis.Clients, RunVerdict.Holds, "")] } : run);
+        var result = await Do(hasJudge ? run with { Judges = [(_, _) => new RunFinding("Echo", Basis.Clients, VerdictKind.Holds, "")] } : run);
 
-        Assert.Equal(holds ? RunVerdict.Holds : RunVerdict.Undecided, result.Verdict);
+        Assert.Equal(holds ? VerdictKind.Holds : VerdictKind.Undecided, result.Verdict);
     }
 
     [Theory]
@@ -134,13 +136,13 @@ public sealed class RunnerTests
 
         var result = await Runner.Do(run, _ => { }, stop.Token);
 
-        Assert.Equal(RunVerdict.Undecided, result.Verdict);
+        Assert.Equal(VerdictKind.Undecided, result.Verdict);
         Assert.StartsWith("The run was interrupted", result.Sentence);
         Assert.InRange(judged, 10, int.MaxValue);
         Assert.True(nodes.IsTakenBack);
 
         RunFinding Count(History history, CancellationToken _) =>
-            new("Echo", Basis.Clients, RunVerdict.Holds, $"{judged = history.Operations.Count}");
+            new("Echo", Basis.Clients, VerdictKind.Holds, $"{judged = history.Operations.Count}");
     }
 
     [Fact]
@@ -151,21 +153,21 @@ public sealed class RunnerTests
 
         var result = await Runner.Do(new FakeNodes().Run() with { Judges = [Search] }, _ => { }, stop.Token);
 
-        Assert.Equal((RunVerdict.Undecided, "Search: It was stopped."), (result.Verdict, result.Sentence));
+        Assert.Equal((VerdictKind.Undecided, "Search: It was stopped."), (result.Verdict, result.Sentence));
 
         RunFinding Search(History history, CancellationToken stopped)
         {
             stop.Cancel();
             Assert.False(stopped.IsCancellationRequested, "A judge gets some time to finish.");
             Assert.True(stopped.WaitHandle.WaitOne(TimeSpan.FromMinutes(1)));
-            return new("Search", Basis.Clients, RunVerdict.Undecided, "It was stopped.");
+            return new("Search", Basis.Clients, VerdictKind.Undecided, "It was stopped.");
         }
     }
 
     [Fact]
     public async Task What_the_nodes_find_broken_ends_the_run()
     {
-        var run = new FakeNodes { Findings = [new("Own", Basis.Turns, RunVerdict.Broken, "Two leaders.")] }.Run() with { Time = TimeSpan.FromHours(1) };
+        var run = new FakeNodes { Findings = [new("Own", Basis.Turns, VerdictKind.Violated, "Two leaders.")] }.Run() with { Time = TimeSpan.FromHours(1) };
 
         var result = await Do(run);
 
@@ -199,7 +201,7 @@ public sealed class RunnerTests
         var nodes = new FakeNodes();
         nodes.WriteEnds = _ =>
         {
-            nodes.Findings = [.. nodes.Findings, new("Running", Basis.Nodes, RunVerdict.Broken, "n1 ended.")];
+            nodes.Findings = [.. nodes.Findings, new("Running", Basis.Nodes, VerdictKind.Violated, "n1 ended.")];
             return new CallEnd(Outcome.Failed, null, "n1 is down.");
         };
         Assert.Equal("Running", (await Do(nodes.Run())).Failure?.Name);
@@ -213,8 +215,8 @@ public sealed class RunnerTests
         var run = nodes.Run() with
         {
             RecoversWithin = TimeSpan.FromSeconds(2),
-            Judges = [(_, _) => new("Set", Basis.Clients, RunVerdict.Broken, "An element is lost.")],
-            Excuse = (result, _, _) => [.. result.Findings.Select(one => one with { Verdict = RunVerdict.Holds })],
+            Judges = [(_, _) => new("Set", Basis.Clients, VerdictKind.Violated, "An element is lost.")],
+            Excuse = (result, _, _) => [.. result.Findings.Select(one => one with { Verdict = VerdictKind.Holds })],
         };
         Assert.Contains("took no write", (await Do(run)).Failure?.Sentence, StringComparison.Ordinal);
     }

@@ -1,6 +1,8 @@
 using ActorLab.Applications;
+using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 using static ActorLab.Testing.Names;
 
 namespace ActorLab.Tests.Runs;
@@ -22,11 +24,11 @@ public sealed class SilenceTests
     [InlineData("+????????????????????????????????+", 2, "10 of 12 operations")] // after the time for recovery
     public void Only_missing_answers_that_no_fault_explains_leave_a_run_undecided(string history, int faultUntil, string? count) =>
         Assert.Equal(
-            count is null ? null : $"While no fault was in force, {count} had no answer, so too little was judged.",
+            count is null ? null : $"While no fault was in force, {count} had no answer, so too little was checked.",
             Silence.Judge(ResultOf(history, faultUntil), needsFault: false).SingleOrDefault()?.Sentence);
 
     [Theory]
-    [InlineData(Outcome.Unknown, "AskTimeoutException", "Broken")]
+    [InlineData(Outcome.Unknown, "AskTimeoutException", "Violated")]
     [InlineData(Outcome.Unknown, "InvalidOperationException", "Undecided")]
     [InlineData(Outcome.Failed, "The basket is full.", null)]
     [InlineData(Outcome.Ok, "", null)]
@@ -45,7 +47,7 @@ public sealed class SilenceTests
             SecondWriteEnds = _ => new CallEnd(Outcome.Unknown, null, "AskTimeoutException"),
         };
         var run = nodes.Run() with { RecoversWithin = TimeSpan.Zero };
-        Assert.Equal(RunVerdict.Broken, (await WriteProbe.Judge(run, new History([]), 0, CancellationToken.None))?.Verdict);
+        Assert.Equal(VerdictKind.Violated, (await WriteProbe.Judge(run, new History([]), 0, CancellationToken.None))?.Verdict);
     }
 
     [Fact]
@@ -66,7 +68,7 @@ public sealed class SilenceTests
     {
         Assert.Null(SearchJudge.Of([RecordOf("+++", 0), RecordOf("+++", 2)], needsFault: true));
         Assert.Null(SearchJudge.Of([RecordOf("+++", 0)], needsFault: false));
-        Assert.StartsWith("Faults Strike, over 2 seeds", SearchJudge.Of([RecordOf("+++", 0), RecordOf("+++", 0)], needsFault: true));
+        Assert.StartsWith("Faults Strike, over 2 runs", SearchJudge.Of([RecordOf("+++", 0), RecordOf("+++", 0)], needsFault: true));
     }
 
     [Fact]
@@ -95,7 +97,7 @@ public sealed class SilenceTests
             letter switch { '+' => Outcome.Ok, '-' => Outcome.Failed, _ => Outcome.Unknown }, null));
         Seq<Bite> faults = faultUntil == 0 ? [] : [new Bite(Second, faultUntil * Second, "pause", "", "", DidBite: true)];
         var result = new RunResult(
-            0, new History([.. operations]), faults, history.Length * Second, null, [new("Own", Basis.Clients, RunVerdict.Holds, "")]);
+            0, new History([.. operations]), faults, history.Length * Second, null, [new("Own", Basis.Clients, VerdictKind.Holds, "")]);
         return result with { Calm = CalmOperations.Of(result, TimeSpan.FromSeconds(20)) };
     }
 }

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Tests.Lab;
 

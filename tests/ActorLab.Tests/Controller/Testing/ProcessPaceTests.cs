@@ -1,6 +1,7 @@
 using ActorLab.Applications;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Runs;
 

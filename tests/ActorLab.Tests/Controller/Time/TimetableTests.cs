@@ -1,6 +1,6 @@
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 
 namespace ActorLab.Tests.Time;
 

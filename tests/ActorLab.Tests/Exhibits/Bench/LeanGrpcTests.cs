@@ -1,6 +1,6 @@
 using System.Net;
-using ActorLab.Lab;
-using ActorLab.Lab.Etcd;
+using ActorLab.Exhibits;
+using ActorLab.Exhibits.Etcd;
 using Google.Protobuf;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

@@ -1,5 +1,5 @@
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Exhibits;
 
 namespace ActorLab.Tests.Bench;
 

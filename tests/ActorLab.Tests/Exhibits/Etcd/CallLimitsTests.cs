@@ -1,4 +1,4 @@
-using ActorLab.Lab.Etcd;
+using ActorLab.Exhibits.Etcd;
 
 namespace ActorLab.Tests.Etcd;
 

@@ -1,8 +1,8 @@
 using ActorLab.Algorithms.KeyValue;
-using ActorLab.Lab.Etcd;
+using ActorLab.Exhibits.Etcd;
 using Google.Protobuf;
 using Grpc.Core;
-using Pair = ActorLab.Lab.Etcd.KeyValue;
+using Pair = ActorLab.Exhibits.Etcd.KeyValue;
 
 namespace ActorLab.Tests.Etcd;
 

@@ -1,6 +1,6 @@
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Algorithms.Raft;
-using ActorLab.Lab.Etcd;
+using ActorLab.Exhibits.Etcd;
 using Google.Protobuf;
 using MemoryPack;
 

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
+using ActorLab.Checking;
 using ActorLab.Exercises;
-using ActorLab.Lab;
 using Xunit.Abstractions;
 
 namespace ActorLab.Tests.Lab;
@@ -32,10 +32,10 @@ public sealed class DerivedSolutionTests(ITestOutputHelper output)
         foreach (var (name, solution) in derived)
         {
             var grade = await Grading.UntilBroken(solution, shrinks: false);
-            var failed = grade.Parts.SkipLast(1).FirstOrDefault(part => part.Verdict != RunVerdict.Holds);
+            var failed = grade.Parts.SkipLast(1).FirstOrDefault(part => part.Verdict != VerdictKind.Holds);
             var line = $"{name}: {(failed is null ? "passes" : $"{failed.Sentence} ({failed.Again})")}";
             output.WriteLine(line);
-            if (listed.Contains(name) ? failed is not null : grade.Verdict != RunVerdict.Broken)
+            if (listed.Contains(name) ? failed is not null : grade.Verdict != VerdictKind.Violated)
             {
                 surprises.Add(line);
             }
@@ -69,7 +69,7 @@ public sealed class DerivedSolutionTests(ITestOutputHelper output)
     {
         var solution = Assert.Single(Derive(original, name => name == mutation)).Solution;
         var grade = await Grading.UntilBroken(solution, shrinks: false);
-        var broken = Assert.Single(grade.Parts, part => part.Verdict == RunVerdict.Broken);
+        var broken = Assert.Single(grade.Parts, part => part.Verdict == VerdictKind.Violated);
         Assert.Contains($" {grade.Task}-{scenario} ", broken.Again, StringComparison.Ordinal);
     }
 

@@ -1,9 +1,12 @@
 using System.Text.Json;
 using System.Xml.Linq;
+using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Exercises;
+using ActorLab.Exhibits;
 using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 using Microsoft.CodeAnalysis.CSharp;
 using Xunit.Abstractions;
 
@@ -43,7 +46,7 @@ public sealed class GradeTests(ITestOutputHelper output)
         var grade = await GradeOf("reliable-delivery", Solutions.Reference);
         AssertPasses(grade);
         Assert.Equal(
-            "No violation in any of the 65 worlds. Scenario echoes: No violation in any of the 31 worlds.", grade.Parts[1].Sentence);
+            "No violation in any of the 65 states. Scenario echoes: No violation in any of the 31 states.", grade.Parts[1].Sentence);
     }
 
     [Theory]
@@ -74,7 +77,7 @@ public sealed class GradeTests(ITestOutputHelper output)
         var text = Solutions.ReferenceOf("quorum-register").Replace("nodes.Count / 2", "(nodes.Count - 1) / 2", StringComparison.Ordinal);
         var grade = GradeOfPart("quorum-register", Throwing(text, when), "writers");
         Assert.Contains(says, grade.Sentence, StringComparison.Ordinal);
-        Assert.Equal(RunVerdict.Broken, grade.Verdict);
+        Assert.Equal(VerdictKind.Violated, grade.Verdict);
     }
 
     /// <summary>Each takes two nodes for a majority. The second also has a table of three.</summary>
@@ -88,7 +91,7 @@ public sealed class GradeTests(ITestOutputHelper output)
         Assert.NotNull(ThreeNodeProbe.EvidenceOf(Compile("quorum-register", text), CancellationToken.None));
         var grade = GradeOfPart("quorum-register", text, "writers");
         Assert.Contains(says, grade.Sentence, StringComparison.Ordinal);
-        Assert.Equal(caveat is null ? RunVerdict.Broken : RunVerdict.Holds, grade.Verdict);
+        Assert.Equal(caveat is null ? VerdictKind.Violated : VerdictKind.Holds, grade.Verdict);
         Assert.Equal(caveat, grade.Caveat?[..caveat!.Length]);
     }
 
@@ -111,7 +114,7 @@ public sealed class GradeTests(ITestOutputHelper output)
         var text = Solutions.ReferenceOf("raft-log")
             .Replace("case VoteGranted:", $"case VoteGranted when state.Term <= {lastTerm}:", StringComparison.Ordinal);
         var grade = GradeOfPart("raft-log", text, "change");
-        Assert.Equal(RunVerdict.Broken, grade.Verdict);
+        Assert.Equal(VerdictKind.Violated, grade.Verdict);
         Assert.StartsWith(says, grade.Sentence, StringComparison.Ordinal);
     }
 
@@ -143,7 +146,7 @@ public sealed class GradeTests(ITestOutputHelper output)
         AssertPasses(await Grading.UntilBroken(Compile("raft-log", text), shrinks: false));
         var confused = text.Replace("when isCurrent && state.IsLeader", "when state.IsLeader", StringComparison.Ordinal);
         var grade = GradeOfPart("raft-log", confused, "change");
-        Assert.Equal(RunVerdict.Broken, grade.Verdict);
+        Assert.Equal(VerdictKind.Violated, grade.Verdict);
         Assert.StartsWith("check raft-log-second-term ", grade.Again, StringComparison.Ordinal);
     }
 
@@ -180,8 +183,8 @@ public sealed class GradeTests(ITestOutputHelper output)
         Assert.All(submission.Referee.Rules, rule =>
         {
             Assert.NotEmpty(rule.Assumes);
-            Assert.Equal(Finding.NotJudged, start.FindingOf(rule.Name));
-            Assert.Equal(Finding.Held, whole.FindingOf(rule.Name));
+            Assert.Equal(VerdictKind.NotJudged, start.FindingOf(rule.Name));
+            Assert.Equal(VerdictKind.Holds, whole.FindingOf(rule.Name));
         });
     }
 
@@ -203,8 +206,8 @@ public sealed class GradeTests(ITestOutputHelper output)
     {
         var mistake = Mistake.Plausible.Single(one => one.Name == name);
         var grade = await GradeOf(mistake.Task, name);
-        Assert.Equal(RunVerdict.Holds, grade.Parts[0].Verdict);
-        var caught = Assert.Single(grade.Parts, part => part.Verdict == RunVerdict.Broken);
+        Assert.Equal(VerdictKind.Holds, grade.Parts[0].Verdict);
+        var caught = Assert.Single(grade.Parts, part => part.Verdict == VerdictKind.Violated);
         output.WriteLine($"| {mistake.Task} | {name} | {caught.Property} | {caught.Steps} |");
         Assert.Equal(mistake.Breaks, caught.Property);
         Assert.InRange(caught.Steps!.Value, 1, 25);
@@ -223,7 +226,7 @@ public sealed class GradeTests(ITestOutputHelper output)
             AppContext.SetData(Mistake.Released, true);
         }
 
-        var broken = Assert.Single(grade.Parts, part => part.Verdict == RunVerdict.Broken);
+        var broken = Assert.Single(grade.Parts, part => part.Verdict == VerdictKind.Violated);
         Assert.Contains(words, broken.Sentence, StringComparison.Ordinal);
         Assert.DoesNotContain('\n', broken.Sentence);
         Assert.Equal(accident.Breaks, broken.Property);
@@ -272,7 +275,7 @@ public sealed class GradeTests(ITestOutputHelper output)
     }
 
     private static void AssertPasses(Grade grade) =>
-        Assert.All(grade.Parts.SkipLast(1), part => Assert.True(part.Verdict == RunVerdict.Holds, $"{part.Name}: {part.Sentence}"));
+        Assert.All(grade.Parts.SkipLast(1), part => Assert.True(part.Verdict == VerdictKind.Holds, $"{part.Name}: {part.Sentence}"));
 
     private static string Throwing(string text, string when) => text.Replace(
         "new Node(nodes)", $"new Node({when} ? throw new InvalidOperationException(\"oops\") : nodes)", StringComparison.Ordinal);

@@ -1,4 +1,6 @@
+using ActorLab.Checking;
 using ActorLab.Exercises;
+using ActorLab.Exhibits;
 using ActorLab.Lab;
 
 namespace ActorLab.Tests.Lab;
@@ -16,7 +18,7 @@ internal static class Grading
         await foreach (var grade in grader.Grades())
         {
             last = grade;
-            if (grade.Verdict == RunVerdict.Broken || grade.Parts[^2].Verdict != RunVerdict.NotReached)
+            if (grade.Verdict == VerdictKind.Violated || grade.Parts[^2].Verdict != VerdictKind.NotJudged)
             {
                 break;
             }

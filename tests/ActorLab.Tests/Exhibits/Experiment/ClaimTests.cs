@@ -1,5 +1,5 @@
 using ActorLab.Algorithms.Casper;
-using ActorLab.Lab.Experiment;
+using ActorLab.Exhibits.Experiment;
 
 namespace ActorLab.Tests.Experiment;
 

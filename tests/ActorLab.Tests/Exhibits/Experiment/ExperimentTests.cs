@@ -2,7 +2,8 @@ using System.Xml.Linq;
 using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Lab;
-using ActorLab.Lab.Experiment;
+using ActorLab.Exhibits.Experiment;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Experiment;
 
@@ -24,7 +25,7 @@ public sealed class ExperimentTests
             figures.Sides.Select(side => $"{side.Attempted} {side.Answered} {side.Refused} {side.Unknown} {side.StaleReads}"),
             live.OfType<Output.Table>().Single().Rows.Select(row => string.Join(' ', row.Take(2..7).Select(cell => cell.Text))));
         Assert.Equal([new(Side.Majority, 1, 1, 0, 0, 0, 1, 0), new SideFigures(Side.Minority, 1, 1, 0, 0, 1, 0, 1.5)], figures.Sides);
-        Assert.Equal("It gave up consistency: during the cut it answered all 2 updates, with 1 stale read and 1 lost update.", figures.Sentence);
+        Assert.Equal("It gave up consistency: during the partition it answered all 2 updates, with 1 stale read and 1 lost update.", figures.Sentence);
     }
 
     [Theory]
@@ -35,7 +36,7 @@ public sealed class ExperimentTests
         var refused = new CartUpdate(new Visit(2, "cart", Side.Minority, true), new TimedCall(2, 2.5, new StoreReply(Outcome.Failed)), null);
         var figures = CapFigures.Of(
             "s", merges, [Update(0, Side.Majority, []), Update(1, Side.Minority, [0], Outcome.Unknown), refused, Update(4, Side.Majority, [0])], [0, 4], healed: 3);
-        Assert.Equal(LinearizabilityVerdict.Linearizable, figures.Verdict);
+        Assert.Equal(VerdictKind.Holds, figures.Verdict);
         Assert.Equal(new SideFigures(Side.Minority, 2, 0, 1, 1, 0, 0, null), figures.Sides[1]);
         Assert.StartsWith("It gave up availability:", figures.Sentence, StringComparison.Ordinal);
     }

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorLab.Algorithms.Transactions;
 using ActorLab.Core;
-using ActorLab.Lab.Experiment;
+using ActorLab.Exhibits.Experiment;
 
 namespace ActorLab.Tests.Transactions;
 

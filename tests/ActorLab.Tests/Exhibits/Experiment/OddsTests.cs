@@ -1,7 +1,7 @@
 using ActorLab.Algorithms.Nakamoto;
 using ActorLab.Core;
 using ActorLab.Lab;
-using ActorLab.Lab.Experiment;
+using ActorLab.Exhibits.Experiment;
 using ActorLab.Simulation;
 
 namespace ActorLab.Tests.Nakamoto;

@@ -5,7 +5,8 @@ using ActorLab.Algorithms.PingPong;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
-using ActorLab.Lab.Experiment;
+using ActorLab.Exhibits.Experiment;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Experiment;
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Exhibits;
 using ActorLab.Lab;
 
 namespace ActorLab.Tests.ChandyLamport;

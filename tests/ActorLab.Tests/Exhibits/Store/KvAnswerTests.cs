@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Cluster;
 using ActorLab.Core;
+using ActorLab.Exhibits;
 using ActorLab.Lab;
 
 namespace ActorLab.Tests.Lab;

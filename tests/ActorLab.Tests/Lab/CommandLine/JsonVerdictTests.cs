@@ -1,9 +1,12 @@
 using System.Text.Json.Nodes;
 using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Exhibits;
 using ActorLab.Lab;
 using ActorLab.Tests.Released;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Verdicts;
 
@@ -21,7 +24,7 @@ public sealed class JsonVerdictTests : IDisposable
         ("mutants", "snapshot:drops-channel-state --any", "holds", 0),
         ("judge", "set.edn", "broken", 1),
         ("judge isolation", "txn.edn", "broken", 1),
-        ("judge linearizable", "register.edn --model register", "not linearizable", 1), // released with words of its own
+        ("judge linearizable", "register.edn --model register", "broken", 1),
     ];
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorlab-test-");
@@ -51,12 +54,11 @@ public sealed class JsonVerdictTests : IDisposable
 
     /// <summary>These are the lines of <c>test</c>, <c>simulate --app</c> and <c>grade</c>, which are too slow to run here.</summary>
     [Theory]
-    [InlineData("holds", 0)]
-    [InlineData("broken", 1)]
-    [InlineData("undecided", 3)]
-    public void The_record_of_a_run_and_a_grade_have_it_too(string word, int exit)
+    [InlineData(VerdictKind.Holds, "holds", 0)]
+    [InlineData(VerdictKind.Violated, "broken", 1)]
+    [InlineData(VerdictKind.Undecided, "undecided", 3)]
+    public void The_record_of_a_run_and_a_grade_have_it_too(VerdictKind verdict, string word, int exit)
     {
-        var verdict = Enum.Parse<RunVerdict>(word, ignoreCase: true);
         var run = TestRecord.NotMade("raft", 1, "", "") with { Verdict = verdict };
         var grade = new Grade("task", [new PartGrade("part", "check", "", 1).As(verdict, "")]);
 
@@ -88,12 +90,12 @@ public sealed class JsonVerdictTests : IDisposable
     }
 
     [Theory]
-    [InlineData("NotReached", "undecided")]
-    [InlineData("NotReached Holds", "holds")]
+    [InlineData("NotJudged", "undecided")]
+    [InlineData("NotJudged Holds", "holds")]
     [InlineData("Holds Undecided", "undecided")]
-    [InlineData("Undecided Broken Holds", "broken")]
+    [InlineData("Undecided Violated Holds", "broken")]
     public void The_worst_part_decides(string parts, string whole) =>
-        Assert.Equal(whole, parts.Split(' ').Select(Enum.Parse<RunVerdict>).Worst().ToWord());
+        Assert.Equal(whole, parts.Split(' ').Select(Enum.Parse<VerdictKind>).Worst().ToWord());
 
     private void WriteHistory(string name, params (string F, string Call, string Reply)[] operations) => File.WriteAllLines(
         Path.Combine(_folder.FullName, name),

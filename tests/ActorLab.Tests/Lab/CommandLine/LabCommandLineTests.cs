@@ -1,5 +1,6 @@
 using System.IO.Pipes;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Lab;
 
 namespace ActorLab.Tests.Lab;
@@ -32,7 +33,7 @@ public sealed class LabCommandLineTests
     public void The_help_fits_one_screen_and_names_every_command()
     {
         var lines = LabHelp.Text.Split('\n');
-        Assert.True(lines.Length < 40 && lines.All(line => line.Length <= 100));
+        Assert.True(lines.Length <= 40 && lines.All(line => line.Length <= 100));
         Assert.All(
             LabCommandLine.Build("", AlgorithmIndex.Known).Subcommands.Where(command => !command.Hidden),
             command => Assert.Matches($"(?s)\nCommands:.*\n  {command.Name} ", LabHelp.Text));

@@ -1,9 +1,10 @@
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
 using ActorLab.Tests.Isolation;
 using ActorLab.Tests.Released;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 

@@ -29,7 +29,7 @@ public sealed class SimulateModesTests
     [InlineData("simulate --app nowhere --faults disk", "cannot strike disk")]
     [InlineData("simulate --app nowhere --fault crash", "Did you mean --faults?")]
     [InlineData("simulate --app nowhere --time 7h", "up to 6 hours")]
-    [InlineData("simulate --app nowhere --journal as-configured", "reaches no real database")]
+    [InlineData("simulate --app nowhere --journal as-configured", "--journal")]
     [InlineData("simulate --app nowhere --filter x", "--filter does not apply to an application")]
     [InlineData("simulate --app nowhere --test A --nodes 3", "--nodes does not apply to --test")]
     [InlineData("simulate --app nowhere --test A --store postgres", "--store does not apply to --test")]
@@ -48,8 +48,8 @@ public sealed class SimulateModesTests
     }
 
     [Theory]
-    [InlineData("--app x --journal lab --refuse-connections --seeds lab --arg --test")]
-    [InlineData("--app x --test A --store sqlite --journal lab --env A=1 B=2 --for 1m --keep-going --spread")]
-    public void What_was_released_still_parses(string line) =>
+    [InlineData("--app x --seed-nodes lab --arg --test")]
+    [InlineData("--app x --test A --env A=1 B=2 --for 1m --keep-going --spread")]
+    public void Values_are_not_taken_for_switches_or_a_scenario(string line) =>
         Assert.Empty(new SimulateModes(AlgorithmIndex.Known).Parse(["simulate", .. line.Split(' ')]).Errors);
 }

@@ -1,3 +1,4 @@
+using ActorLab.Controller;
 using ActorLab.Lab;
 
 namespace ActorLab.Tests.Lab;
@@ -29,7 +30,7 @@ public sealed class SuggestionTests
     public void In_the_usual_lab_every_scenario_with_a_lesson_suggests_only_its_commands() =>
         Assert.All(AlgorithmIndex.Course.All.Select(AlgorithmIndex.Course.ScenarioOf).OfType<string>().Distinct(), scenario =>
             Assert.Subset(
-                AlgorithmIndex.Course.Of(scenario)!.Commands.Select(command => command.Line).ToHashSet(),
+                AlgorithmIndex.Course.Of(scenario)!.Commands.Select(command => Aliases.FullName(command.Line)).ToHashSet(),
                 For(scenario, 5, "sqlite", "").ToHashSet()));
 
     private static IEnumerable<string> For(string scenario, int nodes, string store, string without) => Suggestions.For(

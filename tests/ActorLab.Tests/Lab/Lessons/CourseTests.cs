@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using ActorLab.Lab;
 using ActorLab.Tests.Architecture;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 
@@ -26,7 +27,7 @@ public sealed partial class CourseTests
     public void The_rows_of_the_course_are_the_lessons_in_their_order()
     {
         var rows = Row().Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs", "course.md"))).Select(row => row.Groups[1].Value);
-        Assert.Equal(AlgorithmIndex.Course.All.Select(plan => plan.Name), rows);
+        Assert.Equal(AlgorithmIndex.Course.All.Select(plan => AlgorithmIndex.Known.FullName(plan.Name)), rows);
         Assert.Equal(Enumerable.Range(1, AlgorithmIndex.Course.All.Count), AlgorithmIndex.Course.All.Select(plan => plan.Number ?? 0));
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorLab.Lab;
 using ActorLab.Tests.Architecture;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 

@@ -3,6 +3,7 @@ using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 using Xunit.Abstractions;
 
 namespace ActorLab.Tests.Live;

@@ -1,7 +1,7 @@
 using ActorLab.Algorithms.KeyValue;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Live;
 
@@ -39,11 +39,11 @@ public sealed class LiveVerdictTests
     [Fact]
     public void Holds_expires_and_broken_does_not()
     {
-        var holds = new LiveVerdict("P", "", RunVerdict.Holds, 1_000_000, "");
-        Assert.Equal(RunVerdict.Holds, holds.AsOf(2_000_000, null).Verdict);
-        Assert.Equal(RunVerdict.Undecided, holds.AsOf(9_000_000, null).Verdict);
-        Assert.Equal(RunVerdict.Undecided, holds.AsOf(2_000_000, "A gap.").Verdict);
-        Assert.Equal(RunVerdict.Broken, (holds with { Verdict = RunVerdict.Broken }).AsOf(9_000_000, "A gap.").Verdict);
+        var holds = new LiveVerdict("P", "", VerdictKind.Holds, 1_000_000, "");
+        Assert.Equal(VerdictKind.Holds, holds.AsOf(2_000_000, null).Verdict);
+        Assert.Equal(VerdictKind.Undecided, holds.AsOf(9_000_000, null).Verdict);
+        Assert.Equal(VerdictKind.Undecided, holds.AsOf(2_000_000, "A gap.").Verdict);
+        Assert.Equal(VerdictKind.Violated, (holds with { Verdict = VerdictKind.Violated }).AsOf(9_000_000, "A gap.").Verdict);
     }
 
     private static void Operate(HistoryWatch watch, int number, object command, object reply)

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Algorithms.AtomicCommit;
 using ActorLab.Algorithms.Raft;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Tests.Raft;

@@ -1,7 +1,9 @@
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 

@@ -5,6 +5,7 @@ using ActorLab.Cluster;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Live;
 
@@ -19,10 +20,10 @@ public sealed class EvidenceTests
         var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family(family), new("", time: 2, quiet: 1));
         var property = scenario.Properties.OfType<Property.Always>().Single(one => one.Name == name);
 
-        Assert.Equal((0, $"No {noun} has been judged yet."), new FollowedRun(scenario, new LiveForm()).EvidenceFor(property));
-        Assert.Equal(Finding.NotJudged, new SimulationRun(scenario, options).Result().FindingOf(name));
-        Assert.Equal(Finding.Held, Simulator.Run(scenario, options).FindingOf(name));
-        Assert.Matches($@"^Judged on {judged}\.$", Follow(scenario, options, new LiveForm()).EvidenceFor(property).Sentence);
+        Assert.Equal((0, $"No {noun} has been checked yet."), new FollowedRun(scenario, new LiveForm()).EvidenceFor(property));
+        Assert.Equal(VerdictKind.NotJudged, new SimulationRun(scenario, options).Result().FindingOf(name));
+        Assert.Equal(VerdictKind.Holds, Simulator.Run(scenario, options).FindingOf(name));
+        Assert.Matches($@"^Checked on {judged}\.$", Follow(scenario, options, new LiveForm()).EvidenceFor(property).Sentence);
     }
 
     /// <summary>These elect or mine unasked, so most of their invariants have something to judge from the start.</summary>
@@ -56,8 +57,8 @@ public sealed class EvidenceTests
         var (scenario, options) = MutantMatrix.RunsOf(AlgorithmIndex.Family("snapshot"), new("", time: 4, quiet: 2));
         var atStart = new SimulationRun(scenario, options).Result().Verdicts.Single(verdict => verdict.Property == "Recorded Total");
 
-        Assert.True(atStart is { Finding: Finding.NotJudged, IsVacuous: true });
-        Assert.Equal(Finding.Held, Simulator.Run(scenario, options).FindingOf("Recorded Total"));
+        Assert.True(atStart is { Kind: VerdictKind.NotJudged, IsVacuous: true });
+        Assert.Equal(VerdictKind.Holds, Simulator.Run(scenario, options).FindingOf("Recorded Total"));
     }
 
     [Fact]
@@ -66,7 +67,7 @@ public sealed class EvidenceTests
         var scenario = CampProperties.Counting(CampScenario.Family.With(("nodes", 4), ("orders", 3)));
         var watch = Follow(scenario, new SimulationOptions { VirtualTime = TimeSpan.FromSeconds(30), Quiet = TimeSpan.FromSeconds(10) }, GeneralsLive.Form);
 
-        Assert.Equal((3, "Judged on 3 complete battles."), watch.EvidenceFor((Property.Always)scenario.Properties[0]));
+        Assert.Equal((3, "Checked on 3 complete battles."), watch.EvidenceFor((Property.Always)scenario.Properties[0]));
     }
 
     [Fact]

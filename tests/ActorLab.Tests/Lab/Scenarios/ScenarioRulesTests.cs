@@ -1,6 +1,7 @@
 using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Scenarios;
 
@@ -9,7 +10,7 @@ public sealed class ScenarioRulesTests
 {
     [Fact]
     public void Every_scenario_of_the_lab_says_where_it_may_end() => Assert.DoesNotContain(
-        AlgorithmIndex.CheckNames.Select(CheckFamily.Find),
+        AlgorithmIndex.CheckNames.Select(name => CheckFamily.Find(AlgorithmIndex.Known, name)),
         known => known.With(new Dictionary<string, int>(), new CheckWorld()).Scenario is { ValidEnd: null });
 
     [Theory]
@@ -26,7 +27,7 @@ public sealed class ScenarioRulesTests
     {
         var result = ModelChecker.Check(AlgorithmIndex.Family("crdt").With(("updates", 0)));
         Assert.Equal((VerdictKind.NotJudged, false), (result["Counters Count"].Kind, result.Passed));
-        Assert.Contains("Counters Count was not judged, because no world has any counter update.", result.Remarks);
+        Assert.Contains("Counters Count was not judged, because no state has any counter update.", result.Remarks);
         Assert.DoesNotContain(result.Remarks, remark => remark.Contains("fair behaviour", StringComparison.Ordinal));
     }
 

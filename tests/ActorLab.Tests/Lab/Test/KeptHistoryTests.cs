@@ -3,6 +3,7 @@ using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 
@@ -35,7 +36,7 @@ public sealed class KeptHistoryTests
             HistoryFile.Save(path, new History([.. operations]));
             var judge = new SessionsJudge();
             var verdict = PlainCommand.Judge(judge, path, HistoryFile.LoadPlain(path, judge), new PlainOptions());
-            Assert.Equal(exit, verdict.Standing.ToVerdict().ToExitCode());
+            Assert.Equal(exit, verdict.Kind.ToExitCode());
         }
         finally
         {

@@ -1,6 +1,6 @@
 using System.Text;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Programs;
 
 namespace ActorLab.Tests.Programs;

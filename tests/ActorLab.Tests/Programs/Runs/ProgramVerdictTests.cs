@@ -1,6 +1,6 @@
 using ActorLab.Checking;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Programs;
 
 namespace ActorLab.Tests.Programs;
@@ -24,7 +24,7 @@ public sealed class ProgramVerdictTests
     }
 
     [Theory]
-    [InlineData(false, "Broken")]
+    [InlineData(false, "Violated")]
     [InlineData(true, "Holds")]
     public void An_echo_may_be_missing_only_if_nodes_are_stopped(bool stopsNodes, string verdict) => Assert.Equal(verdict, $"{Judged(
         WorkloadOf("echo", options => options with { StopsNodes = stopsNodes }),
@@ -32,7 +32,7 @@ public sealed class ProgramVerdictTests
 
     [Theory]
     [InlineData("x", "Undecided")]
-    [InlineData("wrong", "Broken")]
+    [InlineData("wrong", "Violated")]
     public void An_interruption_breaks_nothing_and_hides_nothing(string reply, string verdict)
     {
         var workload = WorkloadOf("echo", options => options with { Availability = 1 });
@@ -47,10 +47,10 @@ public sealed class ProgramVerdictTests
         var workload = WorkloadOf("unique-ids", options => options with { IsMaelstrom = true });
         var result = Judged(
             workload, Operation("generate", "n1", 1, 1), Operation("generate", "n2", 2, 2), Operation("generate", "n2", 300_000));
-        var noFault = ActorLab.Lab.Silence.NoFault;
+        var noFault = ActorLab.Controller.Silence.NoFault;
         result = result with { Faults = [new Bite(0, 9, "pause", "", "", DidBite: false)], Findings = result.Findings.Add(noFault) };
 
-        Assert.Equal(RunVerdict.Holds, ProgramVerdict.Of(result, workload).Verdict);
+        Assert.Equal(VerdictKind.Holds, ProgramVerdict.Of(result, workload).Verdict);
         Assert.Collection(
             ProgramVerdict.Remarks(result, workload),
             remark => Assert.StartsWith("n2 fell silent at 3.0 s.", remark),

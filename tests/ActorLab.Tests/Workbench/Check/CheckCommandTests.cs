@@ -2,6 +2,7 @@ using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Models;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 
@@ -11,14 +12,14 @@ public sealed class CheckCommandTests
     [Theory]
     [InlineData("check nope", "Unknown model \"nope\".")]
     [InlineData("check", "lab check needs the name of a model.")]
-    [InlineData("check paxos --set accptors=3", "Did you mean acceptors?")]
-    [InlineData("check paxos --set acceptors=99", "acceptors=99 is out of range")]
-    [InlineData("check paxos --set acceptors=many", "needs a whole number")]
+    [InlineData("check single-decree-paxos --set accptors=3", "Did you mean acceptors?")]
+    [InlineData("check single-decree-paxos --set acceptors=99", "acceptors=99 is out of range")]
+    [InlineData("check single-decree-paxos --set acceptors=many", "needs a whole number")]
     [InlineData("check twophase --lossy", "message and node faults do not apply")]
     [InlineData("check twophase --max-states -1", "--max-states needs a number from 1")]
     [InlineData("check twophase --memory 1q", "--memory needs a size such as 512m")]
     [InlineData("check twophase --memory 1", "1m or more")]
-    [InlineData("check paxos --set acceptors=1 --set acceptors=3", "--set acceptors is given twice")]
+    [InlineData("check single-decree-paxos --set acceptors=1 --set acceptors=3", "--set acceptors is given twice")]
     [InlineData("check agreement --set zeros=9", "zeros=9 is too many for n=3")]
     [InlineData("check twophase --max-depth -1", "--max-depth needs a whole number")]
     [InlineData("check twophase --property Nothing", "Unknown property of twophase \"Nothing\".")]
@@ -82,12 +83,12 @@ public sealed class CheckCommandTests
     public void A_lock_that_breaks_another_condition_than_is_known_of_it_is_1()
     {
         var rows = LockTable.Rows(ActorLab.Models.LockModel.All, 2, CheckOptions.Default, _ => { }).ToList();
-        Assert.Equal(RunVerdict.Holds, LocksCommand.VerdictOf(rows));
+        Assert.Equal(VerdictKind.Holds, LocksCommand.VerdictOf(rows));
         Assert.All(rows, row => Assert.Equal(
-            RunVerdict.Broken, LocksCommand.VerdictOf([row with { Breaks = DijkstraConditions.All.ToSet().Except(row.Breaks) }])));
+            VerdictKind.Violated, LocksCommand.VerdictOf([row with { Breaks = DijkstraConditions.All.ToSet().Except(row.Breaks) }])));
         using var stop = new CancellationTokenSource();
         stop.Cancel();
-        Assert.Equal(RunVerdict.Undecided, LocksCommand.VerdictOf(
+        Assert.Equal(VerdictKind.Undecided, LocksCommand.VerdictOf(
             [.. LockTable.Rows(ActorLab.Models.LockModel.All, 2, new CheckOptions { Cancellation = stop.Token }, _ => { })]));
     }
 
@@ -178,7 +179,7 @@ public sealed class CheckCommandTests
     }
 
     [Fact]
-    public void Every_model_builds_with_its_defaults() => Assert.All(AlgorithmIndex.CheckNames.Select(CheckFamily.Find), checkable =>
+    public void Every_model_builds_with_its_defaults() => Assert.All(AlgorithmIndex.CheckNames.Select(name => CheckFamily.Find(AlgorithmIndex.Known, name)), checkable =>
         Assert.NotEqual(Seq<Property>.Empty, checkable.With(new Dictionary<string, int>(), new CheckWorld()).Properties));
 
     private sealed class Lines : ActorLab.Console.IRenderer

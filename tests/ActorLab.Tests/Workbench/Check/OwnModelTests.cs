@@ -2,6 +2,7 @@ using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Models;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Workbench;
 

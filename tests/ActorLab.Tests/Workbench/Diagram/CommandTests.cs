@@ -1,4 +1,5 @@
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Diagram;
 

@@ -1,8 +1,10 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using ActorLab.Cluster;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Diagram;
 

@@ -2,9 +2,9 @@ using System.Text.Json.Nodes;
 using ActorLab.Algorithms.PingPong;
 using ActorLab.Core;
 using ActorLab.Core.Figures;
-using ActorLab.Lab;
 using ActorLab.Simulation;
 using ActorLab.Tests.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Diagram;
 

@@ -2,9 +2,9 @@ using ActorLab.Algorithms.Raft;
 using ActorLab.Algorithms.WaitForAll;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Models;
 using ActorLab.Tests.Mutants;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Diagram;
 
@@ -93,7 +93,7 @@ public sealed class PictureTests
         Assert.NotNull(picture.LoopsTo);
         var fact = Assert.Single(picture.Violation!.Facts);
         Assert.Equal(("all that are up have decided", true), (fact.Of, fact.Matters));
-        Assert.StartsWith("false in every world that repeats", fact.Value, StringComparison.Ordinal);
+        Assert.StartsWith("false in every state that repeats", fact.Value, StringComparison.Ordinal);
         Assert.Equal((-1, -1), (picture.Violation.Event, new Drawing(picture).ViolationAt)); // it is false after no single event
     }
 

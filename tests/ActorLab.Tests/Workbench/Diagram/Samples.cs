@@ -2,9 +2,9 @@ using ActorLab.Algorithms.KeyValue;
 using ActorLab.Algorithms.Raft;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
 using ActorLab.Tests.Mutants;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Diagram;
 

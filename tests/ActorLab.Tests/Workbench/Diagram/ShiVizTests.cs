@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Models;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Diagram;
 

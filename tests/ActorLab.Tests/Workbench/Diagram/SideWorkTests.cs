@@ -1,5 +1,5 @@
 using ActorLab.Checking;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 

@@ -1,7 +1,7 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Tests.Checking;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Diagram;
 

@@ -1,9 +1,9 @@
 using ActorLab.Algorithms.PingPong;
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Simulation;
 using ActorLab.Tests.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Diagram;
 

@@ -1,9 +1,11 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Runs;
 
@@ -80,14 +82,14 @@ public sealed class FaultTableTests
     public void All_replaces_what_stands_before_it(string list, double drop) =>
         Assert.Equal(drop, FaultList.Parse(list, FaultHosts.SimulatedRoles).OptionsAt(FaultPace.OfSimulator).Messages.Drop);
 
-    [Fact]
-    public void A_repeated_name_is_refused_unless_a_release_accepted_it()
-    {
-        Assert.Throws<BadInput>(() => FaultList.Parse("crash,crash=2s", FaultHosts.ApplicationProcesses));
-        Assert.Throws<BadInput>(() => FaultList.Parse("none,none", FaultHosts.SimulatedApplication));
-        Assert.Null(Assert.Single(FaultList.Parse("stop,stop=2s", FaultHosts.ApplicationProcesses).Named).Rate);
-        Assert.Null(Assert.Single(FaultList.Parse("crash,crash=2s", FaultHosts.SimulatedApplication).Named).Rate);
-    }
+    [Theory]
+    [InlineData("crash,crash=2s", "names crash twice")]
+    [InlineData("stop,stop=2s", "names stop twice")]
+    [InlineData("none,stop", "cannot be combined")]
+    public void A_list_that_contradicts_itself_is_refused(string list, string sentence) =>
+        Assert.All(
+            [FaultHosts.ApplicationProcesses, FaultHosts.SimulatedApplication],
+            host => Assert.Matches(sentence, Assert.Throws<BadInput>(() => FaultList.Parse(list, host)).Message));
 
     [Fact]
     public void Faults_of_a_journal_come_at_the_rate_that_was_asked_for() =>

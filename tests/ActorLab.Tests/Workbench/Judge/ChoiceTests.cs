@@ -2,6 +2,7 @@ using ActorLab.Algorithms.KeyValue;
 using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Judges;
 
@@ -38,26 +39,26 @@ public sealed class ChoiceTests : IDisposable
     }
 
     [Theory]
-    [InlineData("add 1", "FILE", "(add) do not tell which judge fits")]
-    [InlineData("read = 1", "FILE", "(read) do not tell which judge fits")]
-    [InlineData("add 1; multiply 2; read = 2", "FILE", "(add, multiply, read) do not tell which judge fits")]
+    [InlineData("add 1", "FILE", "(add) do not tell which checker fits")]
+    [InlineData("read = 1", "FILE", "(read) do not tell which checker fits")]
+    [InlineData("add 1; multiply 2; read = 2", "FILE", "(add, multiply, read) do not tell which checker fits")]
     [InlineData("add 1; read = [1]", "FILE --total 3", "Unknown switch of lab judge set \"--total\".")]
     [InlineData("add 1; read = [1]", "FILE --strict maybe", "Unknown --strict \"maybe\".")]
-    [InlineData("add 1; read = [1]", "--json set FILE", "The name of the judge comes first")]
+    [InlineData("add 1; read = [1]", "--json set FILE", "The name of the checker comes first")]
     [InlineData("add 1; read = [1]", "countr FILE", "Did you mean counter?")]
-    [InlineData("add 1; read = [1]", "counter FILE", "is a history for the judge set: lab judge set")]
+    [InlineData("add 1; read = [1]", "counter FILE", "is a history for the checker set: lab judge set")]
     [InlineData(
-        "add 1; add x; read = 1", "counter FILE", "Line 4: The add by process 1 cannot be judged: the value is x, not a whole number.")]
-    [InlineData("add 1; read = x", "set FILE", "Line 4: The read by process 1 cannot be judged: the answer is x, not a list.")]
-    [InlineData("add; read = []", "set FILE", "Line 1: The add by process 0 cannot be judged: it has no value.")]
+        "add 1; add x; read = 1", "counter FILE", "Line 4: The add by process 1 cannot be checked: the value is x, not a whole number.")]
+    [InlineData("add 1; read = x", "set FILE", "Line 4: The read by process 1 cannot be checked: the answer is x, not a list.")]
+    [InlineData("add; read = []", "set FILE", "Line 1: The add by process 0 cannot be checked: it has no value.")]
     [InlineData("transfer {}; read = {0 x}", "bank FILE", "account 0 has x, not a whole number.")]
     [InlineData("transfer {}", "bank FILE --total many", "--total needs a whole number")]
     [InlineData("send [[:send a 1]] = [[:send a 1]]", "log FILE", "1 is not [offset message].")]
     [InlineData("send 1", "log FILE", "1 is not a list of steps")]
     [InlineData("multiply 2", "echo FILE", "has no echo or any other operation that lab judge echo knows.")]
-    [InlineData("write 1; write 1", "sessions FILE", "Line 4: The write by process 1 cannot be judged: each write of a key needs a value")]
+    [InlineData("write 1; write 1", "sessions FILE", "Line 4: The write by process 1 cannot be checked: each write of a key needs a value")]
     [InlineData("write; read = 1", "sessions FILE", "needs a value of its own, and nil is not one.")]
-    [InlineData("write 1; cas [1 2]", "sessions FILE", "the judge sessions knows only read, write, get and put.")]
+    [InlineData("write 1; cas [1 2]", "sessions FILE", "the checker sessions knows only read, write, get and put.")]
     public async Task Bad_input_gets_one_sentence(string operations, string words, string sentence)
     {
         await System.IO.File.WriteAllTextAsync(File, SmallHistory.TextOf(operations));
@@ -74,7 +75,7 @@ public sealed class ChoiceTests : IDisposable
     {
         HistoryFile.Save(File, PlainGenerator.Of("set", 1, 20), words);
         var (exit, error) = await Run("FILE");
-        Assert.Equal((2, true), (exit, error.Contains("is not a judge with its switches", StringComparison.Ordinal)));
+        Assert.Equal((2, true), (exit, error.Contains("is not a checker with its switches", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -105,26 +106,26 @@ public sealed class ChoiceTests : IDisposable
             [.. steps.Select((step, i) => new HistoryOperation(client, i, step.Command, 10 * i, (10 * i) + 5, Outcome.Ok, step.Reply))]);
         var examined = LinearizabilityJudge.OfStore.Examine(history);
         Assert.Equal(
-            (HistoryStanding.Broken, 35, Seq.Of(0, 2, 3)), (examined.Verdict.Standing, examined.Verdict.At, examined.Verdict.Proof));
+            (VerdictKind.Violated, 35, Seq.Of(0, 2, 3)), (examined.Verdict.Kind, examined.Verdict.At, examined.Verdict.Proof));
         Assert.StartsWith("The answer \"get long: 1\" to n1/client is impossible", examined.Verdict.Sentence, StringComparison.Ordinal);
         Assert.Contains("<rect class=\"bad\"", examined.Picture.Html, StringComparison.Ordinal);
         examined.Save(File);
         Assert.Contains("\"f\":\"Address\"", await System.IO.File.ReadAllTextAsync(File), StringComparison.Ordinal);
         Assert.Equal((1, ""), await Run("FILE"));
         Assert.Equal(
-            HistoryStanding.Holds, LinearizabilityJudge.OfStore.Examine(new History(history.Operations.Take(3))).Verdict.Standing);
+            VerdictKind.Holds, LinearizabilityJudge.OfStore.Examine(new History(history.Operations.Take(3))).Verdict.Kind);
         Assert.Equal(
-            HistoryStanding.Undecided, LinearizabilityJudge.OfStore.Examine(new History(history.Operations.Slice(1, 1))).Verdict.Standing);
+            VerdictKind.Undecided, LinearizabilityJudge.OfStore.Examine(new History(history.Operations.Slice(1, 1))).Verdict.Kind);
     }
 
     [Theory]
-    [InlineData("serializable", HistoryStanding.Broken, 1)]
-    [InlineData("snapshot-isolation", HistoryStanding.Holds, 0)]
-    public async Task A_run_of_transactions_keeps_its_level_in_the_file(string level, HistoryStanding standing, int exit)
+    [InlineData("serializable", VerdictKind.Violated, 1)]
+    [InlineData("snapshot-isolation", VerdictKind.Holds, 0)]
+    public async Task A_run_of_transactions_keeps_its_level_in_the_file(string level, VerdictKind standing, int exit)
     {
         var judge = new IsolationJudge(new HistoryGuarantee.Isolated(IsolationLevel.All.Single(known => known.Name == level)));
         var examined = judge.Examine(TxnGenerator.Of(1, new TxnShape { Transactions = 200, Anomalies = ["G2-item"] }));
-        Assert.Equal((standing, 2 * exit), (examined.Verdict.Standing, examined.Verdict.Proof.Count));
+        Assert.Equal((standing, 2 * exit), (examined.Verdict.Kind, examined.Verdict.Proof.Count));
         Assert.Equal(2 * exit, examined.Picture.Html.AsSpan().Count("class=\"edge rw\""));
         examined.Save(File);
         Assert.Equal((exit, ""), await Run("FILE"));

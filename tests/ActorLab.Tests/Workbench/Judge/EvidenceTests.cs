@@ -1,5 +1,5 @@
 using ActorLab.Checking;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Linearizability;
 
@@ -13,22 +13,22 @@ public sealed class EvidenceTests : IDisposable
     public void Dispose() => File.Delete(_file);
 
     [Theory]
-    [InlineData("{:process 0 :type :invoke :f :put :key 1 :value 1}", "No operation completed with ok", "0 answers judged, 0 failed, 1 unknown")]
-    [InlineData(StaleRead, "No operation that the model judges completed with ok", "0 answers judged, 1 not judged, 0 failed, 0 unknown")]
+    [InlineData("{:process 0 :type :invoke :f :put :key 1 :value 1}", "No operation completed with ok", "0 answers checked, 0 failed, 1 unknown")]
+    [InlineData(StaleRead, "No operation that the model covers completed with ok", "0 answers checked, 1 not checked, 0 failed, 0 unknown")]
     public void Without_an_answer_to_judge_the_verdict_is_unknown(string text, string reason, string coverage)
     {
         var judged = Judge(text, "kv-store");
-        Assert.Equal((LinearizabilityVerdict.Unknown, coverage), (judged.Result.Verdict, judged.Coverage));
+        Assert.Equal((VerdictKind.Undecided, coverage), (judged.Result.Verdict, judged.Coverage));
         Assert.StartsWith(reason, judged.Result.Reason, StringComparison.Ordinal);
         Assert.Contains(
-            $"<div class=\"verdict Undecided\"><b>unknown</b><p>{reason}", HistoryPage.Of(judged).ToHtml(), StringComparison.Ordinal);
+            $"<div class=\"verdict undecided\"><b>unknown</b><p>{reason}", HistoryPage.Of(judged).ToHtml(), StringComparison.Ordinal);
     }
 
     [Fact]
     public void What_the_model_ignores_is_named()
     {
         var judged = Judge(StaleRead + Done("put :key 1", "1"), "kv-store");
-        Assert.Equal((LinearizabilityVerdict.Linearizable, 1), (judged.Result.Verdict, judged.Result.Judged));
+        Assert.Equal((VerdictKind.Holds, 1), (judged.Result.Verdict, judged.Result.Judged));
         Assert.Contains("Left out: 1 stale read, which may see the past.", HistoryPage.Of(judged).ToHtml(), StringComparison.Ordinal);
     }
 
@@ -52,7 +52,7 @@ public sealed class EvidenceTests : IDisposable
     public void A_violation_hints_at_an_initial_value_that_explains_it(string operations, string? initial)
     {
         var judged = Judge(string.Concat(operations.Split(", ").Select(one => one.Split(' ', 2)).Select(words => Done(words[0], words[1]))), "cas-register");
-        Assert.Equal(LinearizabilityVerdict.NotLinearizable, judged.Result.Verdict);
+        Assert.Equal(VerdictKind.Violated, judged.Result.Verdict);
         Assert.Equal(initial is null
             ? null : JudgeCommand.InitialHint(initial), LinearizableCommand.HintOf(judged.File.History, "cas-register", judged.Result));
     }

@@ -3,6 +3,7 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Linearizability;
 
@@ -97,7 +98,7 @@ public sealed class JudgeCommandTests : IDisposable
     [InlineData("judge linearizable x.edn", "needs --model: register, cas-register, kv, mutex, queue, kv-store.")]
     [InlineData("judge linearizable x.edn --model register --time-limit soon", "--time-limit needs a time such as 500ms")]
     [InlineData("judge linearizable x.edn --model register --format xml", "Unknown --format \"xml\".")]
-    [InlineData("judge", "lab judge needs a file, or the name of a judge and then a file: linearizable, isolation, set, ")]
+    [InlineData("judge", "lab judge needs a file, or the name of a checker and then a file: linearizable, isolation, set, ")]
     public async Task Bad_input_is_a_sentence_and_exit_code_2(string line, string sentence)
     {
         var error = new StringWriter();
@@ -204,7 +205,7 @@ public sealed class JudgeCommandTests : IDisposable
     [Fact]
     public void A_history_of_the_store_keeps_its_verdict_in_a_file()
     {
-        var verdicts = new HashSet<LinearizabilityVerdict>();
+        var verdicts = new HashSet<VerdictKind>();
         for (var seed = 1; seed <= 60; seed++)
         {
             var shape = new HistoryShape("kv-store") { Operations = 40, Keys = 2, Writes = 0.3, Unknown = 0.1, Failed = 0.05 };
@@ -231,9 +232,9 @@ public sealed class JudgeCommandTests : IDisposable
             new(new Address(new NodeId("n1"), "client"), at, command, at, at + 1, Outcome.Ok, reply);
         var (put, page) = (Asked(1, new KvCommand.Put("a", "1"), new KvReply.Done()), new KvReply.Page([new KvPair("a", "1")], null));
         var scan = Asked(5, new KvCommand.Scan("", 10), page);
-        Assert.Equal(LinearizabilityVerdict.Linearizable, LinearizabilityChecker.Check(new History([put, scan]), KvStoreModel.Instance).Verdict);
+        Assert.Equal(VerdictKind.Holds, LinearizabilityChecker.Check(new History([put, scan]), KvStoreModel.Instance).Verdict);
         var other = Asked(3, new KvCommand.Put("b", "2"), new KvReply.Done());
-        Assert.Equal(LinearizabilityVerdict.NotLinearizable, LinearizabilityChecker.Check(new History([put, other, scan]), KvStoreModel.Instance).Verdict);
+        Assert.Equal(VerdictKind.Violated, LinearizabilityChecker.Check(new History([put, other, scan]), KvStoreModel.Instance).Verdict);
     }
 
     private static Judgement Judged(string file, string model)

@@ -2,6 +2,7 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Mutants;
 
@@ -29,7 +30,7 @@ public sealed class MutantListTests
         var caught = MutantMatrix.ByChecker(mutant, CancellationToken.None)!;
         Assert.Contains(caught.Property, mutant.Breaks);
         Assert.True(caught.Steps > 0);
-        var right = MutantMatrix.RightOne(CheckFamily.Find(AlgorithmIndex.OriginalOf(mutant)).Family!, mutant, caught.Steps);
+        var right = MutantMatrix.RightOne(CheckFamily.Find(AlgorithmIndex.Known, AlgorithmIndex.OriginalOf(mutant)).Family!, mutant, caught.Steps);
         Assert.Null(right.Failure);
         Assert.DoesNotContain(right.Verdicts, verdict => verdict.Kind == VerdictKind.Violated);
     }

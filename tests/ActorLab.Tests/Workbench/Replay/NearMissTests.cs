@@ -1,6 +1,7 @@
 using ActorLab.Console;
 using ActorLab.Lab;
 using ActorLab.Tests.Released;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 

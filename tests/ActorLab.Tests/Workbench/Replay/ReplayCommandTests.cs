@@ -1,5 +1,7 @@
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 
@@ -7,7 +9,7 @@ namespace ActorLab.Tests.Lab;
 public sealed class ReplayCommandTests : IDisposable
 {
     private static readonly RecordedLine.Start Start = new(
-        1, RecordingFormat.Version, ReplayFile.ThisBuild, "raft", new Dictionary<string, int> { ["servers"] = 2, ["clients"] = 0 },
+        1, RecordingFormat.Version, AlgorithmIndex.Known.CheckerBuild, "raft", new Dictionary<string, int> { ["servers"] = 2, ["clients"] = 0 },
         new Dictionary<string, string>(), ["n1", "n2"], "n1")
     { Line = 1 };
 

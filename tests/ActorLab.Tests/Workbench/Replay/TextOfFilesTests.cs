@@ -3,6 +3,7 @@ using System.Text;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 
@@ -23,6 +24,16 @@ public sealed class TextOfFilesTests : IDisposable
         Assert.Contains("Line 2: this is not valid UTF-8", await Refusal(command, _file), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("replay")]
+    [InlineData("diagram")]
+    [InlineData("judge")]
+    public async Task UTF16_without_a_byte_order_mark_is_refused(string command)
+    {
+        await File.WriteAllBytesAsync(_file, Encoding.Unicode.GetBytes("{\"format\": 1}"));
+        Assert.Contains("Line 1: this is not UTF-8 text", await Refusal(command, _file), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_schedule_is_read_in_every_encoding()
     {
@@ -39,7 +50,7 @@ public sealed class TextOfFilesTests : IDisposable
     {
         foreach (var command in (string[][])[["replay"], ["replay-game"], ["diagram"], ["judge", "linearizable", "--model=register"]])
         {
-            Assert.Contains("Line 1: this is not text: it contains a NUL character.", await Refusal([.. command, "/dev/zero"]), StringComparison.Ordinal);
+            Assert.Contains("Line 1: this is not UTF-8 text", await Refusal([.. command, "/dev/zero"]), StringComparison.Ordinal);
         }
     }
 

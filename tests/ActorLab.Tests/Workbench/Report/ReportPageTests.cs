@@ -1,7 +1,7 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Lab;
 using ActorLab.Tests.Diagram;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Judges;
 
@@ -45,7 +45,7 @@ public sealed class ReportPageTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal($"{Evil}\na\tb\\x1b[31m", await page.Locator("pre").TextContentAsync());
         Assert.Equal(0, await page.Locator("img").CountAsync());
         Assert.Equal(
-            "8px", await page.EvaluateAsync<string>("getComputedStyle(document.querySelector('.verdict.Broken')).borderLeftWidth"));
+            "8px", await page.EvaluateAsync<string>("getComputedStyle(document.querySelector('.verdict.broken')).borderLeftWidth"));
         Assert.Contains("Content Security Policy", Assert.Single(browser.Errors), StringComparison.Ordinal);
     }
 

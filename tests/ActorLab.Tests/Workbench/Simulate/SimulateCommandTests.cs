@@ -8,6 +8,7 @@ using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Simulation;
 using ActorLab.Tests.Simulation;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 
@@ -184,7 +185,7 @@ public sealed class SimulateCommandTests
     public void How_many_operations_were_completed_is_said_where_somebody_answers(string name, bool answers)
     {
         var request = new SimulationRequest(name, new Dictionary<string, int>(), 1, TimeSpan.FromSeconds(3), TimeSpan.Zero, "none", null);
-        var (scenario, options) = request.Build();
+        var (scenario, options) = request.Build(AlgorithmIndex.Known);
         var summary = Simulator.RunMany(scenario, options, [1, 2]);
         var lines = new Lines();
         new SimulateView(lines, json: false).Show(request, scenario, options, summary, 2, TimeSpan.FromSeconds(1));
@@ -291,7 +292,7 @@ public sealed class SimulateCommandTests
     {
         var request = new SimulationRequest(
             name, new Dictionary<string, int> { ["prevote"] = 0, ["hurry"] = 1 }, 5, TimeSpan.FromSeconds(code == 1 ? 10 : 1), TimeSpan.Zero, "all", null);
-        var (scenario, options) = request.Build();
+        var (scenario, options) = request.Build(AlgorithmIndex.Known);
         var lines = new Lines();
         var file = Path.Combine(Path.GetTempPath(), $"{Guid.NewGuid():N}", "a.json");
         var job = new SimulateJob(
@@ -326,7 +327,7 @@ public sealed class SimulateCommandTests
     {
         var request = new SimulationRequest(
             "raft:forgets-its-vote", new Dictionary<string, int> { ["prevote"] = 0, ["hurry"] = 1 }, 5, TimeSpan.FromSeconds(10), TimeSpan.Zero, "all", null);
-        var (scenario, options) = request.Build();
+        var (scenario, options) = request.Build(AlgorithmIndex.Known);
         var run = RecordedRun.Of(scenario, options);
         var lines = new Lines();
         new RunStepper(run, lines).Walk(new StringReader("n\np\nv\ns n3\ns n9\n2\nwhat\nq\n"));
@@ -370,9 +371,9 @@ public sealed class SimulateCommandTests
     {
         using var file = new Temporary();
         var request = new SimulationRequest("raft", new Dictionary<string, int>(), 1, TimeSpan.FromSeconds(1), TimeSpan.Zero, "none", null);
-        var (scenario, options) = request.Build();
+        var (scenario, options) = request.Build(AlgorithmIndex.Known);
         var result = Simulator.Run(scenario, options with { VirtualTime = TimeSpan.Zero, Clients = null, RecordDecisions = true });
-        (SimulationFile.Of(request, result) with { Time = TimeSpan.Zero, Decisions = result.Decisions }).Save(file.Path);
+        (SimulationFile.Of(AlgorithmIndex.Known, request, result) with { Time = TimeSpan.Zero, Decisions = result.Decisions }).Save(file.Path);
         Assert.Equal(result.TraceHash, RunReplay.Again(AlgorithmIndex.Known, SimulationFile.Load(file.Path)).Result.TraceHash);
     }
 
@@ -424,7 +425,7 @@ public sealed class SimulateCommandTests
     public void A_picture_has_the_fingerprints_of_states_where_they_are_wanted()
     {
         var request = new SimulationRequest("raft", new Dictionary<string, int>(), 3, TimeSpan.FromSeconds(2), TimeSpan.Zero, "all", null);
-        var (scenario, options) = request.Build();
+        var (scenario, options) = request.Build(AlgorithmIndex.Known);
         var run = RecordedRun.Of(scenario, options);
         var turns = run.Turns.ToDictionary(turn => turn.Index, turn => Canonical.Fingerprint(turn.After));
         Assert.All(SimulationPicture.Of(run, null).Events, one => Assert.Equal(default, one.Trace.State));
@@ -442,7 +443,7 @@ public sealed class SimulateCommandTests
     {
         var request = new SimulationRequest(
             "raft", new Dictionary<string, int> { ["servers"] = 5 }, 42, TimeSpan.FromSeconds(4), TimeSpan.FromSeconds(2), "all", null);
-        var (scenario, options) = request.Build();
+        var (scenario, options) = request.Build(AlgorithmIndex.Known);
         var here = Simulator.Run(scenario, options).TraceHash.ToString("x32");
         string[] arguments = ["simulate", "raft", "--set", "servers=5", "--seed", "42", "--time", "4s", "--faults", "all", "--json"];
         foreach (var cores in new[] { "1", "2" })

@@ -3,6 +3,7 @@ using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Lab;
 using ActorLab.Tests.Released;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Lab;
 
@@ -19,7 +20,7 @@ public sealed class StoryTests : IDisposable
     {
         var (file, page) = (Path.Combine(_folder, "a.json"), Path.Combine(_folder, "a.html"));
         Assert.Equal(1, (await Said.By("check", "increment", "--out", file)).Exit);
-        Change(file, ReplayFile.ThisBuild, "another");
+        Change(file, AlgorithmIndex.Known.CheckerBuild, "another");
         var (exit, same, _) = await Said.By("replay", file);
         Assert.Equal(1, exit);
         Assert.DoesNotContain("This version", same, StringComparison.Ordinal);
@@ -43,7 +44,7 @@ public sealed class StoryTests : IDisposable
         string[] simulate = ["simulate", "raft:forgets-its-vote", "--set", "prevote=0", "hurry=1", "--seed", "5", "--time", "10s", "--faults", "all", "--out", file];
         Assert.Equal(1, (await Said.By(simulate)).Exit);
         var kept = SimulationFile.Load(file);
-        Change(file, SimulationFile.ThisBuild, "another");
+        Change(file, AlgorithmIndex.Known.SimulatorBuild, "another");
         Assert.Contains("the same as in the file", (await Said.By("replay", file)).Text, StringComparison.Ordinal);
 
         Change(file, kept.TraceHash, new string('0', 32)); // the same turns, written otherwise

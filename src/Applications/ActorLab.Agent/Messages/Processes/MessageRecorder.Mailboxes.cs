@@ -7,7 +7,7 @@ namespace ActorLab.Agent;
 
 // In a real process Akka has no hooks. This file works out the calls that they would make, from what ProcessMessages can see.
 // A turn lasts until its mailbox is next read, so it includes the awaits of its handler.
-internal sealed partial class MessageRecorder
+public sealed partial class MessageRecorder
 {
     private readonly Dictionary<string, ActorPlace> _unseen = [];
     private readonly Dictionary<Type, FieldInfo[]> _stashFields = [];

@@ -11,7 +11,7 @@ namespace ActorLab.Agent;
 
 // Remoting between real processes. The sender notes the hash of the packet in which a hop has left. The receiver makes a hop of its own
 // for what it reads, and notes the same hash. The lab joins the two. No byte of a packet is changed.
-internal sealed partial class MessageRecorder
+public sealed partial class MessageRecorder
 {
     /// <summary>By message, the program's hops that remoting has queued and not written.</summary>
     private readonly Dictionary<object, List<Hop>> _departures = new(ReferenceEqualityComparer.Instance);

@@ -8,19 +8,19 @@ namespace ActorLab.Agent;
 /// <param name="Steps">The oldest first.</param>
 /// <param name="Places">All that the steps name, each after its parent.</param>
 /// <param name="Failure">Why it has stopped recording; null while it records.</param>
-internal sealed record NodeSteps(long Incarnation, long Skipped, long UpTo, NodeStep[] Steps, NodePlace[] Places, string? Failure);
+public sealed record NodeSteps(long Incarnation, long Skipped, long UpTo, NodeStep[] Steps, NodePlace[] Places, string? Failure);
 
 /// <summary>An <see cref="ActorPlace"/>, with the id of its parent or 0.</summary>
-internal sealed record NodePlace(int Id, string Node, string Path, string Name, PlaceKind Kind, string Type, int Parent);
+public sealed record NodePlace(int Id, string Node, string Path, string Name, PlaceKind Kind, string Type, int Parent);
 
 /// <summary>A <see cref="Hop"/>, with its message in words.</summary>
-internal sealed record NodeHop(int Id, int Cause, int From, int To, HopTraits Traits, int Answers, string Type, string Label, string Text);
+public sealed record NodeHop(int Id, int Cause, int From, int To, HopTraits Traits, int Answers, string Type, string Label, string Text);
 
 /// <param name="At">In microseconds.</param>
 /// <param name="What">Null if it only tells the lab that an actor exists, or which packet a hop has left in.</param>
 /// <param name="Actor">The id of its place.</param>
 /// <param name="Hop">The id of its hop; 0 for an event in an actor's life, and for a packet whose message was not recorded here.</param>
-internal sealed record NodeStep(long At, HopEvent? What, int Actor, int Hop)
+public sealed record NodeStep(long At, HopEvent? What, int Actor, int Hop)
 {
     /// <summary>The hop, at the step at which it is sent or arrives.</summary>
     public NodeHop? New { get; init; }

@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Text.Json;
 using Akka.Actor;
 using Akka.Event;
 
@@ -23,7 +22,6 @@ internal sealed class ProcessMessages : IRecordedHost, IMessageWatch
     private readonly NodeAgent _node;
     private readonly MessageRecorder _recorder;
     private readonly StepOutbox _outbox = new();
-    private readonly HashSet<string> _ownAssemblies = OwnAssemblyNames();
     private string? _failure;
 
     public ProcessMessages(NodeAgent node)
@@ -115,35 +113,10 @@ internal sealed class ProcessMessages : IRecordedHost, IMessageWatch
 
     public string NodeOf(Address address) => _node.NameOf(address);
 
-    public bool IsOfProgram(Assembly assembly) => _ownAssemblies.Contains(assembly.GetName().Name ?? "");
+    public bool IsOfProgram(Assembly assembly) => CurrentProcess.IsOfProgram(assembly);
 
     public string? WhyUnreachable(string from, string to) =>
         _node.Links.All.Any(link => link.Name == to && (link.IsMute || link.IsDeaf)) ? $"the link between {from} and {to} is cut" : null;
-
-    /// <summary>The program's assemblies are those that its build has not taken from a package.</summary>
-    private static HashSet<string> OwnAssemblyNames()
-    {
-        HashSet<string> names = [Assembly.GetEntryAssembly()?.GetName().Name ?? ""];
-        var file = Path.ChangeExtension(Assembly.GetEntryAssembly()?.Location, ".deps.json");
-        if (File.Exists(file))
-        {
-            using var dependencies = JsonDocument.Parse(File.ReadAllText(file));
-            var libraries = dependencies.RootElement.GetProperty("libraries");
-            foreach (var library in dependencies.RootElement.GetProperty("targets").EnumerateObject().SelectMany(Members))
-            {
-                if (libraries.GetProperty(library.Name).GetProperty("type").GetString() is "project" or "reference"
-                    && library.Value.TryGetProperty("runtime", out var files))
-                {
-                    names.UnionWith(files.EnumerateObject().Select(assembly => Path.GetFileNameWithoutExtension(assembly.Name)));
-                }
-            }
-        }
-
-        names.Remove("ActorLab.Agent");
-        return names;
-
-        static IEnumerable<JsonProperty> Members(JsonProperty target) => target.Value.EnumerateObject();
-    }
 
     private void Hear(ExtendedActorSystem system, object published)
     {

@@ -3,14 +3,14 @@ namespace ActorLab.Agent;
 /// <param name="Step">As the recorder has written it.</param>
 /// <param name="Packet">See <see cref="NodeStep.Packet"/>.</param>
 /// <param name="IsNotice">Whether it is only for the lab, and no step of the record.</param>
-internal sealed record OutgoingStep(MessageStep Step, long Packet, bool IsNotice)
+public sealed record OutgoingStep(MessageStep Step, long Packet, bool IsNotice)
 {
     /// <inheritdoc cref="NodeStep.Promise"/>
     public string? Promise { get; set; }
 }
 
 /// <summary>The steps of a process that the lab has not read yet. If the lab falls behind, the oldest go.</summary>
-internal sealed class StepOutbox
+public sealed class StepOutbox
 {
     private const int MaxWaiting = 50_000, MaxInAnswer = 5_000;
 

@@ -8,7 +8,7 @@ namespace ActorLab.Agent;
 /// A race between two threads here only delays the report.
 /// </summary>
 /// <param name="peer">Its name.</param>
-internal sealed class CrossingWatch(string peer)
+public sealed class CrossingWatch(string peer)
 {
     /// <summary>Once can be chance, when a connection is being replaced.</summary>
     private const int Heartbeats = 2;

@@ -4,7 +4,7 @@ using System.Collections.Immutable;
 namespace ActorLab.Agent;
 
 /// <summary>Strikes a journal's calls inside its circuit breaker, where the faults of a real database would.</summary>
-internal sealed class JournalFaults
+public sealed class JournalFaults
 {
     private const string Failure = "The lab makes this journal fail.";
 

@@ -8,7 +8,7 @@ namespace ActorLab.Agent;
 /// delay, and obeys the plan from the first packet on. It connects to nothing but the lab's nodes. In a simulation it only drops
 /// packets, and the network does the rest.
 /// </summary>
-internal sealed class LinkAdapter(Transport inner, PeerLinks links) : Transport
+public sealed class LinkAdapter(Transport inner, PeerLinks links) : Transport
 {
     public override string SchemeIdentifier => inner.SchemeIdentifier;
 

@@ -4,7 +4,7 @@ namespace ActorLab.Agent;
 /// <param name="self">This node.</param>
 /// <param name="ports">Of each node's remoting.</param>
 /// <param name="isOfNode">Whether a node listens at a host and port.</param>
-internal sealed class PeerLinks(string self, Dictionary<string, int> ports, Func<string?, int?, bool> isOfNode)
+public sealed class PeerLinks(string self, Dictionary<string, int> ports, Func<string?, int?, bool> isOfNode)
 {
     private readonly Dictionary<int, PeerLink> _byPort =
         ports.Where(node => node.Key != self).ToDictionary(node => node.Value, node => new PeerLink(node.Key));
@@ -35,7 +35,7 @@ internal sealed class PeerLinks(string self, Dictionary<string, int> ports, Func
     public PeerLink? At(int? port) => LabPortOf(port) == ports[self] ? _own : _byPort.GetValueOrDefault(LabPortOf(port) ?? 0);
 }
 
-internal enum PacketFate
+public enum PacketFate
 {
     Cut,
     Dropped,
@@ -43,7 +43,7 @@ internal enum PacketFate
 }
 
 /// <summary>The faults of the link to one node, and what they did. Safe for any thread.</summary>
-internal sealed class PeerLink(string name)
+public sealed class PeerLink(string name)
 {
     /// <summary>Akka's cluster sends a heartbeat each second.</summary>
     private const long HeardWithinMillis = 2_500;

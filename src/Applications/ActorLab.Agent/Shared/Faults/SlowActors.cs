@@ -8,7 +8,7 @@ namespace ActorLab.Agent;
 /// for any thread.
 /// </summary>
 /// <param name="belongs">Whether an actor of this class, or of one that derives from it, is the plug-in's.</param>
-internal sealed class SlowActors(Func<Type, bool> belongs)
+public sealed class SlowActors(Func<Type, bool> belongs)
 {
     private static readonly TimeSpan Open = TimeSpan.FromMilliseconds(10);
 

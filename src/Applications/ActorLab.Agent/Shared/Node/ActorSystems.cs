@@ -7,7 +7,7 @@ namespace ActorLab.Agent;
 /// Gives the actor systems of one process their addresses and stores. The first with a cluster is the node. Each other one with
 /// remoting has the same port on the node's next address, so the faults of the node's links strike it too. Safe for any thread.
 /// </summary>
-internal sealed class ActorSystems(NodeAgent node)
+public sealed class ActorSystems(NodeAgent node)
 {
     private readonly Lock _gate = new();
     private readonly List<Settings> _others = [];

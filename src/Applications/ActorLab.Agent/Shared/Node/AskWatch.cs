@@ -3,7 +3,7 @@ using System.Globalization;
 namespace ActorLab.Agent;
 
 /// <summary>An <c>Ask</c> that the lab watches.</summary>
-internal interface IWatchedAsk
+public interface IWatchedAsk
 {
     /// <summary>Whether it has its answer, has timed out or was cancelled.</summary>
     bool HasEnded { get; }
@@ -20,7 +20,7 @@ internal interface IWatchedAsk
 /// <param name="Count">How many they are.</param>
 /// <param name="IsAnswered">Whether they were answered.</param>
 /// <param name="Example">The <see cref="IWatchedAsk.Question"/> of one of them.</param>
-internal sealed record AskReport(long Began, long Ended, int Count, bool IsAnswered, string Example)
+public sealed record AskReport(long Began, long Ended, int Count, bool IsAnswered, string Example)
 {
     /// <summary>Reads what <see cref="Tell"/> has sent.</summary>
     public static AskReport Of(AgentEvent told)
@@ -38,7 +38,7 @@ internal sealed record AskReport(long Began, long Ended, int Count, bool IsAnswe
 /// <summary>
 /// Counts how a program's own <c>Ask</c>s end. A program that catches its timeouts looks healthy to every other check. Safe for any thread.
 /// </summary>
-internal sealed class AskWatch
+public sealed class AskWatch
 {
     /// <summary>Of a program that asks more often, only a sample is watched.</summary>
     private const int MaxWatched = 1_000;

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using System.Diagnostics;
+using System.Reflection;
 using System.Text.RegularExpressions;
 
 namespace ActorLab.Agent;
@@ -6,7 +8,11 @@ namespace ActorLab.Agent;
 /// <summary>Tells what an exception says about the program in which it was thrown.</summary>
 internal static partial class Exceptions
 {
-    public static bool IsOfAkka(Type? type) => type?.Namespace?.StartsWith("Akka.", StringComparison.Ordinal) == true;
+    private static ImmutableDictionary<Assembly, bool> _isOfProgram = ImmutableDictionary<Assembly, bool>.Empty;
+
+    /// <summary>A program's own namespaces may begin like Akka's.</summary>
+    public static bool IsOfAkka(Type? type) => type?.Namespace?.StartsWith("Akka.", StringComparison.Ordinal) == true
+        && !ImmutableInterlocked.GetOrAdd(ref _isOfProgram, type.Assembly, CurrentProcess.IsOfProgram);
 
     /// <summary>The innermost cause's type and first line.</summary>
     public static string Describe(Exception thrown)

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Hosting;
 namespace ActorLab.Agent;
 
 /// <summary>Follows a program's generic host, if it has one: for its services, its readiness, and its web server.</summary>
-internal sealed class GenericHostObserver : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
+public sealed class GenericHostObserver : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
 {
     public static void Install() => DiagnosticListener.AllListeners.Subscribe(new GenericHostObserver());
 

@@ -1,7 +1,7 @@
 namespace ActorLab.Agent;
 
 /// <summary>Records the messages of a real process.</summary>
-internal interface IMessageWatch
+public interface IMessageWatch
 {
     /// <summary>Adds the settings that it needs in the node's actor system.</summary>
     void Configure(SettingOverrides hocon);

@@ -5,7 +5,7 @@ using Akka.Event;
 namespace ActorLab.Agent;
 
 /// <summary>What the judges of members and of single instances must hear from a node, on any host.</summary>
-internal static class JudgedEvents
+public static class JudgedEvents
 {
     public static Type[] Channels => [typeof(ActorStarted), typeof(ActorStopped), typeof(LogEvent), typeof(ClusterEvent.IMemberEvent)];
 

@@ -6,7 +6,7 @@ using Akka.Configuration;
 namespace ActorLab.Agent;
 
 /// <summary>The agent of one process, real or simulated.</summary>
-internal abstract class NodeAgent
+public abstract class NodeAgent
 {
     private static readonly TimeSpan SystemWithin = TimeSpan.FromSeconds(30);
 
@@ -109,6 +109,9 @@ internal abstract class NodeAgent
             : Web.First?.ToString() ?? throw new OperationRefusedException("This node has no web server.");
         return new HttpClient(handler) { BaseAddress = new Uri($"{scheme}://{server}/") };
     }
+
+    /// <summary>The timers of this process, except those in Akka's own scheduler.</summary>
+    public abstract IEnumerable<SetTimer> HostTimers();
 
     public virtual ClusterApp LoadDescription() => Descriptions.Load(Config.Description);
 

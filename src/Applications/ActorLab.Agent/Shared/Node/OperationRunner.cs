@@ -5,18 +5,19 @@ using static ActorLab.Agent.AgentRoutes;
 namespace ActorLab.Agent;
 
 /// <summary>Runs a description's operations inside the application. Status 503 says that one surely had no effect.</summary>
-internal sealed class OperationRunner(NodeAgent node)
+public sealed class OperationRunner(NodeAgent node)
 {
     /// <summary>The workload that needs no description: <c>member</c> succeeds on a member, <c>whole</c> if it sees all nodes up.</summary>
     public const string Membership = "";
 
-    /// <summary>The operation of <see cref="Membership"/> whose reply counts the process's writes to journals.</summary>
-    public const string Writes = "writes";
+    /// <summary>The operation of <see cref="Membership"/> whose reply is a <see cref="NodeActivity"/>.</summary>
+    public const string Activity = "activity";
 
     private static readonly TimeSpan ClaimLimit = TimeSpan.FromSeconds(4);
 
     private readonly Lazy<ClusterApp> _app = new(node.LoadDescription);
     private readonly Lazy<HttpClient> _http = new(node.NewHttpClient);
+    private readonly ProgramTimers _timers = new(node);
     private bool _triesClaims;
 
     public ClusterApp Description => _app.Value;
@@ -34,9 +35,9 @@ internal sealed class OperationRunner(NodeAgent node)
             _ = KeepTryingClaims();
         }
 
-        if (order is { Workload: Membership, F: Writes })
+        if (order is { Workload: Membership, F: Activity })
         {
-            return (200, new { reply = node.Journal.Writes });
+            return (200, new { reply = new NodeActivity(node.Journal.Writes, _timers.Summarize(TimeSpan.FromMilliseconds(order.Value))) });
         }
 
         if (order.Workload == Membership)
@@ -47,6 +48,7 @@ internal sealed class OperationRunner(NodeAgent node)
                 : (200, new { });
         }
 
+        _timers.NoteBackground();
         try
         {
             var reply = await Task.Run(() => _app.Value.Run(Here(order.Limit), order)).WaitAsync(order.Limit).ConfigureAwait(false);

@@ -7,7 +7,7 @@ namespace ActorLab.Agent;
 /// Asks a new shard region's message extractor for the shards of a few entity ids, so that the lab can compare the nodes. Regions that
 /// disagree may start an entity twice, pass its messages around for ever, or work by luck, so watching the entities is not enough.
 /// </summary>
-internal static class ShardSamples
+public static class ShardSamples
 {
     /// <summary>An extractor may parse its ids, so some are numbers and some are GUIDs.</summary>
     private static readonly string[] EntityIds =
@@ -19,22 +19,27 @@ internal static class ShardSamples
     /// <param name="actor">Any actor that has just started.</param>
     public static void TellIfRegion(IActorRef actor)
     {
-        if (!ActorTree.IsHostingRegion(actor))
+        if (ShardIdOf(actor) is { } shardOf)
         {
-            return;
+            var samples = EntityIds.Select(id => shardOf(id) is { } shard ? $"{id} {shard}\n" : "");
+            var region = $"{actor.Path.Name} {((ActorRefWithCell)actor).Underlying.System.Name} {ActorTree.RoleOf(actor)}";
+            AgentEvent.Tell(AgentEventKind.Sharded, region, string.Concat(samples));
         }
+    }
 
-        var cell = ((ActorRefWithCell)actor).Underlying;
-        foreach (var argument in cell.Props.Arguments)
+    /// <summary>How a region that hosts entities finds the shard of an entity id; null for any other actor.</summary>
+    public static Func<string, string?>? ShardIdOf(IActorRef actor)
+    {
+        foreach (var argument in ActorTree.IsHostingRegion(actor) ? ((ActorRefWithCell)actor).Underlying.Props.Arguments : [])
         {
             var extractor = argument?.GetType().GetInterface("IMessageExtractor");
             if (extractor?.GetMethod("ShardId", [typeof(string), typeof(object)]) is { } shardId)
             {
-                var samples = EntityIds.Select(id => ShardOf(id, shardId, argument!) is { } shard ? $"{id} {shard}\n" : "");
-                var region = $"{actor.Path.Name} {cell.System.Name} {ActorTree.RoleOf(actor)}";
-                AgentEvent.Tell(AgentEventKind.Sharded, region, string.Concat(samples));
+                return entityId => ShardOf(entityId, shardId, argument!);
             }
         }
+
+        return null;
     }
 
     /// <returns>Null if the extractor does not take such an id, or needs the message too.</returns>

@@ -3,14 +3,14 @@ using Akka.Persistence;
 
 namespace ActorLab.Agent;
 
-internal sealed record StoredId(string Journal, string PersistenceId);
+public sealed record StoredId(string Journal, string PersistenceId);
 
 /// <param name="Count">The events and snapshots that were read.</param>
 /// <param name="Unreadable">What a serializer has refused; null for nothing.</param>
-internal sealed record StoredReading(int Count, string? Unreadable);
+public sealed record StoredReading(int Count, string? Unreadable);
 
 /// <summary>Reads all that a persistence id has stored. A recovery skips old events and snapshots, and may never happen.</summary>
-internal static class StoredData
+public static class StoredData
 {
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
 

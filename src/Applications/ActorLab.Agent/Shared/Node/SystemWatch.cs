@@ -5,7 +5,7 @@ using Akka.Event;
 namespace ActorLab.Agent;
 
 /// <summary>Tells the lab what the node's actor system publishes. Safe for any thread.</summary>
-internal sealed class SystemWatch(NodeAgent node)
+public sealed class SystemWatch(NodeAgent node)
 {
     private const int MaxClaims = 1_000;
 

@@ -17,7 +17,7 @@ namespace ActorLab.Agent;
 /// <param name="firstPort">
 /// Moves the first listener to this port on loopback, and the others to free ones. With 0 they stay, as on a host of their own.
 /// </param>
-internal sealed class WebListeners(int firstPort)
+public sealed class WebListeners(int firstPort)
 {
     private readonly ConcurrentBag<int> _ports = [];
     private int _count;

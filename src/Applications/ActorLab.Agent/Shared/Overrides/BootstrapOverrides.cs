@@ -6,7 +6,7 @@ namespace ActorLab.Agent;
 /// <summary>Lets Akka.Management's Cluster Bootstrap form the cluster, with its own settings but the lab's discovery.</summary>
 /// <param name="ContactPoints">How many nodes it waits for.</param>
 /// <param name="Setup">What the program has said of it in code; null for nothing.</param>
-internal sealed record BootstrapOverrides(int ContactPoints, Setup? Setup)
+public sealed record BootstrapOverrides(int ContactPoints, Setup? Setup)
 {
     /// <summary>The name of this override in a report.</summary>
     public const string Title = "Cluster Bootstrap";

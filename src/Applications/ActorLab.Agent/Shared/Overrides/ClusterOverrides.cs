@@ -5,7 +5,7 @@ using static ActorLab.Agent.SettingOverrides;
 namespace ActorLab.Agent;
 
 /// <summary>What a cluster on one machine needs: addresses that the lab knows, and seed nodes in place of discovery.</summary>
-internal static class ClusterOverrides
+public static class ClusterOverrides
 {
     public const string Tcp = "akka.remote.dot-netty.tcp";
 

@@ -6,7 +6,7 @@ namespace ActorLab.Agent;
 
 /// <summary>Collects HOCON that wins over an application's, and tells the lab of each change.</summary>
 /// <param name="own">The application's.</param>
-internal sealed class SettingOverrides(Config own)
+public sealed class SettingOverrides(Config own)
 {
     private readonly List<string> _lines = [];
     private List<(string, HoconObject)>? _sections;

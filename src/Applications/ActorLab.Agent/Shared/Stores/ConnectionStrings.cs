@@ -5,7 +5,7 @@ using System.Text;
 namespace ActorLab.Agent;
 
 /// <summary>Reads connection strings without their drivers.</summary>
-internal static class ConnectionStrings
+public static class ConnectionStrings
 {
     private static readonly string[] Servers =
         ["data source", "datasource", "filename", "server", "host", "address", "addr", "network address", "accountname"];

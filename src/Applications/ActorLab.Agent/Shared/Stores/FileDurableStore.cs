@@ -18,7 +18,7 @@ namespace ActorLab.Agent;
 /// code, so a simulation could neither redirect its files nor cut its power. Here each key is a file in a folder for its replicator, below
 /// <c>lmdb.dir</c>. A new value is synced before it replaces the old one, so a loss of power leaves one of the two.
 /// </summary>
-internal sealed class FileDurableStore : UntypedActor, IWithTimers
+public sealed class FileDurableStore : UntypedActor, IWithTimers
 {
     /// <summary>A key beside <c>dir</c>: whether each actor system begins without the data of those before it.</summary>
     public const string BeginsEmpty = "actorlab-begins-empty";

@@ -6,7 +6,7 @@ namespace ActorLab.Agent;
 /// <param name="Connection">Its connection string.</param>
 /// <param name="Shown">For people.</param>
 /// <param name="Schema">In PostgreSQL; null for SQLite.</param>
-internal sealed record LabDatabase(string Connection, string Shown, string? Schema = null)
+public sealed record LabDatabase(string Connection, string Shown, string? Schema = null)
 {
     public SqlSession Open()
     {
@@ -25,7 +25,7 @@ internal sealed record LabDatabase(string Connection, string Shown, string? Sche
 }
 
 /// <summary>An open connection. A statement names its values <c>@p0</c>, <c>@p1</c> and so on.</summary>
-internal sealed class SqlSession(DbConnection connection) : IDisposable
+public sealed class SqlSession(DbConnection connection) : IDisposable
 {
     private DbTransaction? _transaction;
 

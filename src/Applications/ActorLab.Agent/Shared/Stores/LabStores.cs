@@ -5,7 +5,7 @@ namespace ActorLab.Agent;
 /// <summary>The lab's databases and folders, as one process sees them. All nodes share the databases. Safe for any thread.</summary>
 /// <param name="folder">See <see cref="AgentConfig.Folder"/>.</param>
 /// <param name="node">Names the process's own folder in it.</param>
-internal class LabStores(string folder, string node)
+public class LabStores(string folder, string node)
 {
     /// <summary>The advice where the lab cannot replace a store.</summary>
     public const string UseOwn = "point it at a test database, and run it on processes with --journal as-configured";

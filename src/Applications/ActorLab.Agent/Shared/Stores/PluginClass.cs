@@ -6,7 +6,7 @@ namespace ActorLab.Agent;
 /// <summary>What the lab knows of the class that a plug-in's section names.</summary>
 /// <param name="Name">Without its assembly; empty if the section names none.</param>
 /// <param name="Type">Null if the program does not have it.</param>
-internal sealed record PluginClass(string Name, Type? Type)
+public sealed record PluginClass(string Name, Type? Type)
 {
     private const string Persistence = "Akka.Persistence";
 

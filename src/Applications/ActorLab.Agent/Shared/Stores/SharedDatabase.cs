@@ -9,7 +9,7 @@ namespace ActorLab.Agent;
 /// What all nodes store, in a browser or in a multi-node spec. It outlives them, and no partition cuts a node off from it.
 /// The methods for events and snapshots are thread-safe, because the nodes of a spec have threads.
 /// </summary>
-internal sealed class SharedDatabase
+public sealed class SharedDatabase
 {
     public static readonly TimeSpan Latency = TimeSpan.FromMilliseconds(2);
 
@@ -131,7 +131,7 @@ internal sealed class SharedDatabase
 }
 
 /// <summary>The rows of one persistence id, the oldest first.</summary>
-internal sealed class StoredActor
+public sealed class StoredActor
 {
     public List<StoredEvent> Events { get; } = [];
 
@@ -141,7 +141,7 @@ internal sealed class StoredActor
     public long HighestNumber { get; set; }
 }
 
-internal sealed record StoredEvent(string PersistenceId, long Number, string Writer, string AdapterManifest, StoredValue Value)
+public sealed record StoredEvent(string PersistenceId, long Number, string Writer, string AdapterManifest, StoredValue Value)
 {
     /// <summary>Its place among all events of the database, from 1.</summary>
     public long Offset { get; init; }
@@ -164,10 +164,10 @@ internal sealed record StoredEvent(string PersistenceId, long Number, string Wri
     public Persistent Read(ActorSystem system) => new(Value.Read(system), Number, PersistenceId, AdapterManifest, writerGuid: Writer);
 }
 
-internal sealed record StoredSnapshot(SnapshotMetadata Metadata, StoredValue Value);
+public sealed record StoredSnapshot(SnapshotMetadata Metadata, StoredValue Value);
 
 /// <summary>An object as its serializer wrote it, so that nodes share no references.</summary>
-internal sealed record StoredValue(int Serializer, string Manifest, byte[] Bytes)
+public sealed record StoredValue(int Serializer, string Manifest, byte[] Bytes)
 {
     public static StoredValue Of(ActorSystem system, object value)
     {

@@ -1,5 +1,5 @@
 using ActorLab.Console;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 

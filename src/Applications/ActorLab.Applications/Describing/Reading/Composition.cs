@@ -3,7 +3,7 @@ namespace ActorLab.Applications;
 /// <summary>How a repository says that its programs run, in a compose file, an AppHost or launch profiles.</summary>
 /// <param name="Files">The full paths of the files that were read.</param>
 /// <param name="Programs">In the order in which they stand there.</param>
-internal sealed record Composition(List<string> Files, List<ComposedProgram> Programs)
+public sealed record Composition(List<string> Files, List<ComposedProgram> Programs)
 {
     /// <summary>PostgreSQL's image runs the files in this folder at its first start.</summary>
     public const string InitFolder = "/docker-entrypoint-initdb.d";
@@ -56,7 +56,7 @@ internal sealed record Composition(List<string> Files, List<ComposedProgram> Pro
 
 /// <param name="Name">The host name by which the other programs reach it.</param>
 /// <param name="Project">The full path of its project file.</param>
-internal sealed record ComposedProgram(string Name, string Project)
+public sealed record ComposedProgram(string Name, string Project)
 {
     /// <summary>Null if nothing says how many run.</summary>
     public int? Replicas { get; set; }

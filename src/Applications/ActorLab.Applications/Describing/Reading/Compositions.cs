@@ -22,7 +22,7 @@ internal static class Compositions
             var refusal = $"{Shown(file)} has no program whose .NET project the lab can find: name the projects.";
             return composition.Programs.Count > 0
                 ? [composition]
-                : throw new BadInput(Lab.Secrets.Shorten(string.Join(' ', composition.Notes.Prepend(refusal)), 2_000));
+                : throw new BadInput(Workbench.Secrets.Shorten(string.Join(' ', composition.Notes.Prepend(refusal)), 2_000));
         }
 
         if (named.Find(IsComposition) is { } among)

@@ -1,4 +1,4 @@
-using ActorLab.Lab;
+using ActorLab.Workbench;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;

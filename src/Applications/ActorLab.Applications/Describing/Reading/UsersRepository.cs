@@ -6,7 +6,7 @@ using ActorLab.Core;
 namespace ActorLab.Applications;
 
 /// <summary>The files of a user's repository that say what runs. They are only read, and nothing in them is run.</summary>
-internal sealed partial class UsersRepository
+public sealed partial class UsersRepository
 {
     private const int MaxFileBytes = 1 << 20;
     private const int MaxFolders = 20_000;

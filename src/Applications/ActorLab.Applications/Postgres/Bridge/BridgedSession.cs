@@ -4,7 +4,7 @@ using ActorLab.Core;
 namespace ActorLab.Applications;
 
 /// <summary>Carries the bytes between one client and its backend, and strikes them with the faults in force.</summary>
-internal sealed class BridgedSession(
+public sealed class BridgedSession(
     string node, Socket socket, Stream client, IBackend backend, Conversation conversation, DatabaseFaults faults)
 {
     private const int BufferBytes = 16 << 10;

@@ -5,7 +5,7 @@ namespace ActorLab.Applications;
 /// <summary>Follows what a client and its backend say, to know their statements and transactions. It changes nothing.</summary>
 /// <param name="node">Where the client is.</param>
 /// <param name="began">Told of each transaction as it begins.</param>
-internal sealed class Conversation(string node, Action<SqlTransaction> began)
+public sealed class Conversation(string node, Action<SqlTransaction> began)
 {
     private const int MaxRows = 3, MaxStatements = 1_000;
 

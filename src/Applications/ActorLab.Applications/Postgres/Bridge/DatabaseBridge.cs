@@ -12,7 +12,7 @@ namespace ActorLab.Applications;
 /// </summary>
 /// <param name="connect">Starts a backend.</param>
 /// <param name="giveUp">Told why the run cannot be judged.</param>
-internal sealed class DatabaseBridge(Func<IBackend> connect, Action<string> giveUp)
+public sealed class DatabaseBridge(Func<IBackend> connect, Action<string> giveUp)
 {
     private readonly DatabaseAdmin _admin = new(connect, why => giveUp($"The lab's PostgreSQL cannot serve the application: {why}."));
     private ImmutableList<BridgedSession> _sessions = [];

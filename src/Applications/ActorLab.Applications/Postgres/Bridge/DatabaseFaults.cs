@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>The faults of the database that are in force, and how often each kind has met a connection. Safe for any thread.</summary>
-internal sealed class DatabaseFaults
+public sealed class DatabaseFaults
 {
     private static readonly TimeSpan Retransmit = TimeSpan.FromMilliseconds(200);
 

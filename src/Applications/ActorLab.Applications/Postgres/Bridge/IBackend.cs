@@ -1,7 +1,7 @@
 namespace ActorLab.Applications;
 
 /// <summary>The server's process for one connection, in real time or in lock step.</summary>
-internal interface IBackend
+public interface IBackend
 {
     /// <summary>What is sent to a backend that has ended is dropped.</summary>
     Task Send(ReadOnlyMemory<byte> bytes);

@@ -2,12 +2,12 @@ using System.Buffers.Binary;
 using System.Text;
 using System.Text.RegularExpressions;
 using ActorLab.Cluster;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>One statement that a node has sent, and what became of it. Times are those of <see cref="TraceRing.Now"/>.</summary>
-internal sealed partial class SqlStatement(string text, IReadOnlyList<SqlValue> parameters)
+public sealed partial class SqlStatement(string text, IReadOnlyList<SqlValue> parameters)
 {
     private const RegexOptions AnyForm = RegexOptions.IgnoreCase | RegexOptions.Singleline;
 
@@ -55,7 +55,7 @@ internal sealed partial class SqlStatement(string text, IReadOnlyList<SqlValue> 
 }
 
 /// <summary>The statements of one connection, up to the moment at which it is idle again.</summary>
-internal sealed class SqlTransaction(string node)
+public sealed class SqlTransaction(string node)
 {
     public string Node => node;
 
@@ -70,7 +70,7 @@ internal sealed class SqlTransaction(string node)
 /// <summary>A parameter or a column as it is on the wire.</summary>
 /// <param name="Type">The OID of its type; <see cref="TextType"/> for any value in the text format.</param>
 /// <param name="Bytes">Null for SQL's null.</param>
-internal readonly record struct SqlValue(int Type, byte[]? Bytes)
+public readonly record struct SqlValue(int Type, byte[]? Bytes)
 {
     public const int TextType = 25;
 

@@ -2,14 +2,16 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
+using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
 /// <summary>The data that every run starts from, in a temporary folder. The servers of the runs keep their copies beside it.</summary>
-internal sealed partial class PostgresTemplate : IDisposable
+public sealed partial class PostgresTemplate : IDisposable
 {
     private const int OldestVersion = 14;
     private const int MaxFolderLetters = 84;

@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using ActorLab.Lab;
+using ActorLab.Controller;
 
 namespace ActorLab.Applications;
 

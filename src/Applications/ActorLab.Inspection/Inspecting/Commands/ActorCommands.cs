@@ -1,8 +1,8 @@
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>The commands of <c>actor</c> that need a running cluster.</summary>
 internal sealed class ActorCommands(IInspectedCluster cluster)

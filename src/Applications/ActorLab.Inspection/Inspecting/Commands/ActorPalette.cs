@@ -1,12 +1,12 @@
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary><c>actor</c>: the actors of the nodes' Akka systems.</summary>
-internal sealed class ActorPalette(IAkkaSurvey akka)
+public sealed class ActorPalette(IAkkaSurvey akka)
 {
     public Palette Palette => new("actor", "The nodes' actors: their tree, the singletons, and dead letters.",
     [

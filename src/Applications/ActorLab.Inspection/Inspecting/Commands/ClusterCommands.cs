@@ -1,12 +1,12 @@
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>The commands of <c>cluster</c> that read the inspector.</summary>
-internal sealed class ClusterCommands(IInspectedCluster cluster)
+public sealed class ClusterCommands(IInspectedCluster cluster)
 {
     public IReadOnlyList<Command> All =>
     [

@@ -2,7 +2,7 @@ using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary><c>cluster-sharding follow-entity</c>: one entity's way over the nodes.</summary>
 internal sealed class EntityCommand(IInspectedCluster cluster)

@@ -1,9 +1,9 @@
 using ActorLab.Console;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>The inspector's commands. None of them waits for time to pass; a host adds those that do, and those for members.</summary>
-internal sealed class InspectorPalettes(IInspectedCluster cluster)
+public sealed class InspectorPalettes(IInspectedCluster cluster)
 {
     public Palette Cluster => new("cluster", "The Akka cluster: its members, and who reaches whom.", new ClusterCommands(cluster).All);
 

@@ -1,9 +1,9 @@
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary><c>remote</c>: the connections of Akka.Remote.</summary>
 internal sealed class RemotePalette(IInspectedCluster cluster)

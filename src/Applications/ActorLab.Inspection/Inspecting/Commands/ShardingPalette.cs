@@ -1,14 +1,14 @@
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
-namespace ActorLab.Applications;
+namespace ActorLab.Inspection;
 
 /// <summary>
 /// <c>cluster-sharding</c>: what each node really hosts. It does not ask the coordinator, so it works during a partition.
 /// </summary>
-internal sealed class ShardingPalette(IAkkaSurvey akka)
+public sealed class ShardingPalette(IAkkaSurvey akka)
 {
     public static readonly Parameter Region = Parameter.Text("region", "a name from show-regions", 200).Short('r');
 

@@ -8,7 +8,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace ActorLab.Playground;
 
 /// <summary>Says what a name means: its signature, its overloads and its summary.</summary>
-internal static class Hovers
+public static class Hovers
 {
     private const int MaxSignatures = 7;
     private const int MaxSummaryLength = 800;

@@ -8,10 +8,10 @@ public static partial class Waits
     private static readonly ConditionalWeakTable<object, Queue<char>> Unread = [];
 
     /// <summary>Gives the next line that the reader types for the running process; null at the end of the input.</summary>
-    internal static Func<Task<string?>> NextLine { get; set; } = () => Task.FromResult<string?>(null);
+    public static Func<Task<string?>> NextLine { get; set; } = () => Task.FromResult<string?>(null);
 
     /// <summary>Identifies the running process. By default, each value of <see cref="NextLine"/> counts as one process.</summary>
-    internal static Func<object> RunningProcess { get; set; } = () => NextLine;
+    public static Func<object> RunningProcess { get; set; } = () => NextLine;
 
     public static async Task<string?> ReadLineYielding()
     {

@@ -7,13 +7,13 @@ namespace ActorLab.Playground;
 public static partial class Waits
 {
     /// <summary>Ends the name of the async copy of a method that blocks.</summary>
-    internal const string TwinSuffix = "__Async";
+    public const string TwinSuffix = "__Async";
 
     /// <summary>
     /// Says whether an actor's code is running outside <c>RunTask</c>. The engine sets it, because this assembly does not see Akka.
     /// An async method that such code calls would lose the actor's context at an await, so it makes the original call, and blocks.
     /// </summary>
-    internal static Func<bool> IsInPlainHandler { get; set; } = () => false;
+    public static Func<bool> IsInPlainHandler { get; set; } = () => false;
 
     private static bool CanYield => !IsInPlainHandler();
 

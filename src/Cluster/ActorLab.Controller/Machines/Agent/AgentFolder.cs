@@ -2,10 +2,10 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>What a joined machine keeps: its certificate, its lab's fingerprint and the disks of its nodes. Locked while the agent runs.</summary>
-internal sealed class AgentFolder : IDisposable
+public sealed class AgentFolder : IDisposable
 {
     public const string Default = ".lab-machine";
 

@@ -6,7 +6,7 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The node processes that an agent runs for one <c>lab up</c>.</summary>
 internal sealed class AgentSession : IAsyncDisposable

@@ -2,8 +2,9 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using ActorLab.Console;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Joins a lab, and joins it again whenever its console falls silent.</summary>
 /// <param name="algorithms">Those of the program.</param>
@@ -12,7 +13,7 @@ namespace ActorLab.Lab;
 /// <param name="port">Of this machine.</param>
 /// <param name="folder">Remembers the lab.</param>
 /// <param name="code">Asked only when one is needed; gives null if the user has none.</param>
-internal sealed class LabMembership(
+public sealed class LabMembership(
     AlgorithmSet algorithms, IPEndPoint lab, string name, MachinePort port, AgentFolder folder, Func<JoinCode?> code)
 {
     /// <summary>Nodes run on through a partition, but not for ever on a laptop that has gone home.</summary>

@@ -1,13 +1,14 @@
 using System.Diagnostics;
 using System.Net;
 using ActorLab.Console;
+using ActorLab.Workbench;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>What a joined machine does for its console: it runs nodes, relays their control ports and takes a share of spread work.</summary>
-internal sealed class MachineAgent(AlgorithmSet algorithms, AgentFolder folder, IPAddress address, Action<string> say) : IAsyncDisposable
+public sealed class MachineAgent(AlgorithmSet algorithms, AgentFolder folder, IPAddress address, Action<string> say) : IAsyncDisposable
 {
     private readonly SemaphoreSlim _switching = new(1);
     private readonly SemaphoreSlim _cores = new(Environment.ProcessorCount);

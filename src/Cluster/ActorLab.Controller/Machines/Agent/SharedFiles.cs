@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using ActorLab.Cluster;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Reads what is new in the files that the console keeps copies of: feeds, recordings and logs. All of them only grow.</summary>
 internal static partial class SharedFiles

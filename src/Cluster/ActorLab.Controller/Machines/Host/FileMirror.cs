@@ -1,11 +1,11 @@
 using ActorLab.Cluster;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Keeps copies of one machine's <see cref="SharedFiles"/> in the lab's folder, where the files of local nodes are.</summary>
 /// <param name="root">The lab's folder.</param>
 /// <param name="hosts">Whether a node is on that machine. Files of other nodes are ignored.</param>
-internal sealed class FileMirror(string root, Func<string, bool> hosts)
+public sealed class FileMirror(string root, Func<string, bool> hosts)
 {
     private const int MaxFiles = 10_000;
     private const long MaxBytes = 16L << 30;

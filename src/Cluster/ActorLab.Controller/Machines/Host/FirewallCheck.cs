@@ -1,7 +1,7 @@
 using System.Net;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Tries every node's port from every machine before the nodes start. Later, a closed port would look like a partition.</summary>
 internal static class FirewallCheck

@@ -1,9 +1,9 @@
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The codes that a lab has given out. Each admits one certificate, for a short time.</summary>
-internal sealed class Invitations(string labFingerprint, TimeProvider time)
+public sealed class Invitations(string labFingerprint, TimeProvider time)
 {
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
 

@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The console's connection to one machine. Regular pulses tell whether it is there, and fetch its news.</summary>
-internal sealed class JoinedMachine(KnownMachine known, MachinePort port, Guid session, Guid lab, RemoteNodes nodes) : IAsyncDisposable
+public sealed class JoinedMachine(KnownMachine known, MachinePort port, Guid session, Guid lab, RemoteNodes nodes) : IAsyncDisposable
 {
     private static readonly TimeSpan PulseLimit = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CallLimit = TimeSpan.FromSeconds(20);

@@ -2,10 +2,10 @@ using System.Text.Json;
 using ActorLab.Cluster;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>The other machines, as the rest of the lab uses them. A lab without <c>--listen</c> has none.</summary>
-internal sealed class LabMachines(
+public sealed class LabMachines(
     DataFolder folder, UpOptions options, NodePreparation setup, Supervisor supervisor, ScenarioBoard board, FaultPlans faults,
     string token)
     : IAsyncDisposable
@@ -32,7 +32,7 @@ internal sealed class LabMachines(
 
     /// <summary>Why the horizon stands still, as a sentence; null while it moves.</summary>
     public string? Holdup => All.FirstOrDefault(machine => machine is { IsPresent: false, Horizon: not null }) is { } lost
-        ? $"The judge is waiting for the turns of {lost.Name}, which is unreachable."
+        ? $"The checker is waiting for the turns of {lost.Name}, which is unreachable."
         : null;
 
     /// <exception cref="CommandFailed">The lab does not listen.</exception>

@@ -1,18 +1,18 @@
 using System.Diagnostics;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A machine's two clocks at one moment.</summary>
 /// <param name="Wall">Its time of day.</param>
 /// <param name="Timestamp">Its monotonic clock.</param>
 /// <param name="Frequency">Ticks of that clock in a second.</param>
-internal sealed record ClockSample(DateTimeOffset Wall, long Timestamp, long Frequency)
+public sealed record ClockSample(DateTimeOffset Wall, long Timestamp, long Frequency)
 {
     public static ClockSample Now() => new(DateTimeOffset.UtcNow, Stopwatch.GetTimestamp(), Stopwatch.Frequency);
 }
 
 /// <summary>Cristian's method: the other machine read its clock at some point of a round trip, so assume the middle.</summary>
-internal sealed record ClockComparison(ClockSample Sent, ClockSample Theirs, TimeSpan RoundTrip)
+public sealed record ClockComparison(ClockSample Sent, ClockSample Theirs, TimeSpan RoundTrip)
 {
     /// <summary>How far the offset may be off, either way.</summary>
     public TimeSpan Error => RoundTrip / 2;

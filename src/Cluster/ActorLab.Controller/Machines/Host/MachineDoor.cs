@@ -2,12 +2,13 @@ using System.Net;
 using System.Net.Sockets;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Microsoft.AspNetCore.Http;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Decides who joins. This is all that a console offers to the network: its commands stay on loopback.</summary>
-internal sealed class MachineDoor : IAsyncDisposable
+public sealed class MachineDoor : IAsyncDisposable
 {
     private const int MaxRequestBytes = 4_096;
 
@@ -146,7 +147,7 @@ internal sealed class MachineDoor : IAsyncDisposable
 }
 
 /// <summary>What a lab hears of its machines.</summary>
-internal interface IMachineEvents
+public interface IMachineEvents
 {
     /// <inheritdoc cref="JoinedMachine.PresenceChanged"/>
     void PresenceChanged(JoinedMachine machine);

@@ -3,12 +3,13 @@ using System.Net;
 using System.Text;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Serilog;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>What <c>lab up --listen</c> does before any node starts: it invites machines and, with <c>--spread</c>, places the nodes on them.</summary>
-internal sealed class MachineGathering(
+public sealed class MachineGathering(
     LabMachines machines, DataFolder data, NodePreparation setup, Supervisor supervisor, UpOptions asked, ILaunchView view)
 {
     private MachineOptions Options => asked.Machines!;

@@ -2,7 +2,7 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Serilog;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Reports machines that come and go, and restarts the nodes that went down with one.</summary>
 internal sealed class MachineNews(DataFolder folder, Supervisor supervisor, ILogger log, ILaunchView view) : IMachineEvents

@@ -2,11 +2,12 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorLab.Console;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A machine that has joined, and where it was last seen.</summary>
-internal sealed record KnownMachine(string Name, string Fingerprint, string Address, int Port, int Cores)
+public sealed record KnownMachine(string Name, string Fingerprint, string Address, int Port, int Cores)
 {
     [JsonIgnore]
     public IPEndPoint EndPoint => new(IPAddress.Parse(Address), Port);
@@ -15,7 +16,7 @@ internal sealed record KnownMachine(string Name, string Fingerprint, string Addr
 /// <summary><c>machines.json</c> in a lab's folder: who may join without a code. It survives <c>--fresh</c>.</summary>
 /// <param name="Listen">The address at which they last joined.</param>
 /// <param name="Machines">In the order of their names.</param>
-internal sealed record MachineRoster(string? Listen, IReadOnlyList<KnownMachine> Machines)
+public sealed record MachineRoster(string? Listen, IReadOnlyList<KnownMachine> Machines)
 {
     public const int MaxMachines = 64;
     private const string FileName = "machines.json";

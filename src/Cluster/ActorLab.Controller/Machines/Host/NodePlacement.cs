@@ -1,9 +1,10 @@
+using ActorLab.Core;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Which machine a node lives on. A node never moves: without its disk it would forget its votes and promises.</summary>
-internal static class NodePlacement
+public static class NodePlacement
 {
     /// <summary>Deals the nodes out to the machines in turn.</summary>
     public static Dictionary<string, string> Evenly(IEnumerable<string> nodes, IReadOnlyList<string> machines) =>
@@ -12,7 +13,7 @@ internal static class NodePlacement
     public static string MachineOf(DataFolder folder, string node) => folder.Run.Placement?.GetValueOrDefault(node) ?? MachineIdentity.ConsoleName;
 
     public static IReadOnlyList<string> NodesOn(DataFolder folder, string machine) =>
-        [.. Core.NodeId.Range(folder.Run.Shape.Nodes).Select(id => id.Name).Where(node => MachineOf(folder, node) == machine)];
+        [.. NodeId.Range(folder.Run.Shape.Nodes).Select(id => id.Name).Where(node => MachineOf(folder, node) == machine)];
 
     /// <exception cref="BadInput">The nodes would start on other machines than their disks are on.</exception>
     public static void RequireKept(DataFolder folder, bool spread)

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Net.WebSockets;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// Offers a loopback port of a remote node on the console's loopback, through the node's agent. Palettes, curl and etcdctl

@@ -2,10 +2,10 @@ using System.Diagnostics;
 using ActorLab.Cluster;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>What the console knows of one machine's processes and files. One thread at a time changes it.</summary>
-internal sealed class RemoteNodes(FileMirror mirror, Action<string> warn)
+public sealed class RemoteNodes(FileMirror mirror, Action<string> warn)
 {
     private const int Killed = 128 + 9;
 

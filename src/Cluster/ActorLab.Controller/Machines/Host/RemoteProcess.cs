@@ -1,9 +1,9 @@
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A node's process on another machine, as that machine last reported it.</summary>
-internal sealed class RemoteProcess(JoinedMachine machine, NodePorts ports, ProcessReport started, Action<int, long> ended) : INodeProcess
+public sealed class RemoteProcess(JoinedMachine machine, NodePorts ports, ProcessReport started, Action<int, long> ended) : INodeProcess
 {
     private readonly TaskCompletionSource<int> _exit = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly List<NodeTunnel> _tunnels = [];

@@ -2,13 +2,13 @@ using System.Security.Cryptography;
 using System.Text;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>
 /// A secret of 100 bits that introduces a machine and a lab to each other. It never crosses the network: each side sends a keyed
 /// hash of the two certificates that it sees, which is useless to anyone in between.
 /// </summary>
-internal sealed class JoinCode
+public sealed class JoinCode
 {
     /// <summary>Without 0, 1, l and o, which look alike on a projector.</summary>
     private const string Alphabet = "abcdefghijkmnpqrstuvwxyz23456789";

@@ -10,13 +10,13 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A call got no usable answer, so it is unknown whether it took effect.</summary>
-internal sealed class MachineSilent(Exception cause) : Exception(cause.Message, cause);
+public sealed class MachineSilent(Exception cause) : Exception(cause.Message, cause);
 
 /// <summary>Calls between machines: JSON of fixed types both ways. A refusal is thrown again on the caller's side.</summary>
-internal static class JsonCalls
+public static class JsonCalls
 {
     public const int MaxReplyBytes = 64 << 20;
 

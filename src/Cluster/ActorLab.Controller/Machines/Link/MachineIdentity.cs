@@ -6,10 +6,10 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A machine's name and certificate. Peers remember the fingerprint, so no authority or date matters.</summary>
-internal static partial class MachineIdentity
+public static partial class MachineIdentity
 {
     public const string FileName = "machine.pfx";
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A machine asks to join. Keep this shape stable, so that a machine of another version can be told so.</summary>
 /// <param name="Name">What the lab should call it.</param>
@@ -22,10 +22,10 @@ internal sealed record Pulse(Guid Session, Guid Lab, IReadOnlyDictionary<string,
 /// <param name="Clock">Read when the pulse arrived.</param>
 /// <param name="Processes">The latest process of each node.</param>
 /// <param name="Files">Every shared file, with what is new in it.</param>
-internal sealed record PulseReply(ClockSample Clock, IReadOnlyList<ProcessReport> Processes, IReadOnlyList<FileChunk> Files);
+public sealed record PulseReply(ClockSample Clock, IReadOnlyList<ProcessReport> Processes, IReadOnlyList<FileChunk> Files);
 
 /// <summary>A process is identified by its node, the agent's boot and the number of its start. It has no exit code while it lives.</summary>
-internal sealed record ProcessReport(string Node, Guid Boot, int Start, int Pid, bool Paused, int? ExitCode, IReadOnlyList<string> LastLines)
+public sealed record ProcessReport(string Node, Guid Boot, int Start, int Pid, bool Paused, int? ExitCode, IReadOnlyList<string> LastLines)
 {
     /// <summary>Whether it has opened its control port.</summary>
     public bool Listens { get; init; }
@@ -36,7 +36,7 @@ internal sealed record ProcessReport(string Node, Guid Boot, int Start, int Pid,
 /// <param name="Tag">Tells it from an earlier file of that name.</param>
 /// <param name="Bytes">They follow what the console has copied.</param>
 /// <param name="HasMore">The reply had no room for the rest.</param>
-internal sealed record FileChunk(string Name, string Tag, byte[] Bytes, bool HasMore)
+public sealed record FileChunk(string Name, string Tag, byte[] Bytes, bool HasMore)
 {
     /// <summary>In place of a length: the judge is done with this feed file.</summary>
     public const long Consumed = -1;
@@ -45,11 +45,11 @@ internal sealed record FileChunk(string Name, string Tag, byte[] Bytes, bool Has
 }
 
 /// <summary>All that an agent needs to start a node. It replaces the paths and loopback ports of the configuration with its own.</summary>
-internal sealed record StartOrder(
+public sealed record StartOrder(
     JsonElement Config, string Token, byte[] Certificate, IReadOnlyList<string> HoconFiles, IReadOnlyDictionary<string, string> Variables, TimeSpan StopLimit);
 
 /// <summary>What the console does to a process.</summary>
-internal enum ProcessVerb
+public enum ProcessVerb
 {
     Kill,
     Stop,
@@ -57,4 +57,4 @@ internal enum ProcessVerb
     Resume,
 }
 
-internal sealed record ProcessOrder(string Node, ProcessVerb Verb);
+public sealed record ProcessOrder(string Node, ProcessVerb Verb);

@@ -4,10 +4,10 @@ using System.Net.Sockets;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Addresses and ports beyond loopback. Machines speak IPv4.</summary>
-internal static class MachineNetwork
+public static class MachineNetwork
 {
     public const int MaxNodes = 9;
 

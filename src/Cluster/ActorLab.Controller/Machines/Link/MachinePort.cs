@@ -10,10 +10,10 @@ using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A machine's port on the network, and its calls to the ports of others. Both ends always show a certificate.</summary>
-internal sealed class MachinePort(IPEndPoint at, X509Certificate2 certificate) : IAsyncDisposable
+public sealed class MachinePort(IPEndPoint at, X509Certificate2 certificate) : IAsyncDisposable
 {
     private const int MaxConnections = 2_048;
 

@@ -1,9 +1,9 @@
 using Microsoft.Extensions.Hosting;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Signals are the launcher's business: the web host must not answer them too.</summary>
-internal sealed class NoLifetime : IHostLifetime
+public sealed class NoLifetime : IHostLifetime
 {
     public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 

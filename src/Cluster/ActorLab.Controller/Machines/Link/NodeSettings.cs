@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using ActorLab.Cluster;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Carries the console's HOCON file and environment to other machines, so that all nodes have the same settings.</summary>
 internal static partial class NodeSettings

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using ActorLab.Console;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>One machine's part in the firewall check: it stands in for its nodes on their ports, and calls those of the others.</summary>
 internal sealed class PortTrial(IPAddress address) : IDisposable

@@ -1,9 +1,10 @@
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A piece of work that any machine of the same build can do: a range of seeds, one mutant, or seeds of an application.</summary>
-internal sealed record SpreadJob(SeedRange? Seeds = null, MutantTrial? Mutant = null, AppSeeds? App = null)
+public sealed record SpreadJob(SeedRange? Seeds = null, MutantTrial? Mutant = null, AppSeeds? App = null)
 {
     public const int MaxCores = 64;
 
@@ -16,7 +17,7 @@ internal sealed record SpreadJob(SeedRange? Seeds = null, MutantTrial? Mutant = 
         stopped, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 }
 
-internal sealed record SpreadResult(SummaryPart? Runs, IReadOnlyDictionary<Instrument, Catch>? Catches)
+public sealed record SpreadResult(SummaryPart? Runs, IReadOnlyDictionary<Instrument, Catch>? Catches)
 {
     /// <summary>For <see cref="AppSeeds"/>: the JSON of each run.</summary>
     public IReadOnlyList<string>? AppRuns { get; init; }
@@ -27,4 +28,4 @@ internal sealed record SpreadResult(SummaryPart? Runs, IReadOnlyDictionary<Instr
 /// <param name="Options">As JSON: what is drawn from each seed of a cluster, or the schedule of each seed of a test.</param>
 /// <param name="First">The first seed.</param>
 /// <param name="Count">How many.</param>
-internal sealed record AppSeeds(string Build, string Options, long First, int Count);
+public sealed record AppSeeds(string Build, string Options, long First, int Count);

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>Hands out the items 0 to count - 1 in ranges. A range may be handed out again, but each item counts once.</summary>
 /// <param name="count">How many items.</param>

@@ -1,16 +1,16 @@
 using System.Diagnostics;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Controller;
 
 /// <summary>A machine that does jobs. One that is lost throws <see cref="MachineSilent"/>.</summary>
-internal sealed record SpreadWorker(string Name, int Cores, Func<SpreadJob, CancellationToken, Task<SpreadResult>> Run);
+public sealed record SpreadWorker(string Name, int Cores, Func<SpreadJob, CancellationToken, Task<SpreadResult>> Run);
 
 /// <summary>Work that can be cut into ranges of items.</summary>
 /// <param name="Count">How many items.</param>
 /// <param name="MaxPerJob">How many of them one job may hold.</param>
 /// <param name="JobOf">From the first item and the number of items.</param>
 /// <param name="Collect">Gets the first item and the result of each finished job, one call at a time.</param>
-internal sealed record SpreadWork(int Count, int MaxPerJob, Func<int, int, SpreadJob> JobOf, Action<int, SpreadResult> Collect)
+public sealed record SpreadWork(int Count, int MaxPerJob, Func<int, int, SpreadJob> JobOf, Action<int, SpreadResult> Collect)
 {
     /// <summary>A job uses all cores of its machine, rather than one.</summary>
     public bool UsesAllCores { get; init; }
@@ -20,7 +20,7 @@ internal sealed record SpreadWork(int Count, int MaxPerJob, Func<int, int, Sprea
 /// Shares work by pulling: a core takes its next job when it has finished the last, so faster machines do more. The jobs of a
 /// lost machine go to the others, and a machine that joins or returns takes part from then on.
 /// </summary>
-internal sealed class WorkSharing(SpreadWork work, Action<string> lost)
+public sealed class WorkSharing(SpreadWork work, Action<string> lost)
 {
     private static readonly TimeSpan JobTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LookEach = TimeSpan.FromSeconds(1);

@@ -1,4 +1,4 @@
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>A database with accounts that start at 0: processes of its own, in a folder of its own, gone afterwards.</summary>
 internal interface ITransferTarget : IAsyncDisposable

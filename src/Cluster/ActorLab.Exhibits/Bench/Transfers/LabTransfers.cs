@@ -1,9 +1,10 @@
 using System.Globalization;
 using ActorLab.Algorithms.Transactions;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>One of the lab's transactional stores, over HTTP. The clients are spread over the nodes.</summary>
 internal sealed class LabTransfers(TemporaryLab lab, string scenario) : ITransferTarget

@@ -1,7 +1,9 @@
 using System.Security.Cryptography;
+using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>A PostgreSQL for one benchmark or spec: in a temporary folder, on a free port of loopback, gone afterwards.</summary>
 internal sealed class PostgresServer : IAsyncDisposable

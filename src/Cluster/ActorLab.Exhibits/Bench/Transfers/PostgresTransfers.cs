@@ -3,7 +3,7 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Npgsql;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// PostgreSQL at its best without giving anything up: prepared statements, one round trip for a transaction, and a sync before each

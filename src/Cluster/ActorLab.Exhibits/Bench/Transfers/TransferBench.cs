@@ -1,11 +1,13 @@
 using ActorLab.Algorithms.Spanner;
 using ActorLab.Algorithms.Transactions;
+using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using Npgsql;
-using static ActorLab.Lab.BenchRounds;
+using static ActorLab.Exhibits.BenchRounds;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary><c>lab bench tx</c>: serializable transfers in the lab's store alone, or in it and another in turn.</summary>
 internal static class TransferBench

@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using HdrHistogram;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>Closed-loop clients that move money between random accounts, and repeat a transfer until it commits.</summary>
 /// <param name="target">Has seen no other transfers.</param>

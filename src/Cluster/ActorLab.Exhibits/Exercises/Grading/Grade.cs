@@ -1,18 +1,21 @@
 using System.Text.Json;
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Exercises;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>What <c>lab grade</c> found: what <c>--json</c> prints.</summary>
-internal sealed record Grade(string Task, IReadOnlyList<PartGrade> Parts)
+public sealed record Grade(string Task, IReadOnlyList<PartGrade> Parts)
 {
     public int Points => Parts.Sum(part => part.Points);
 
     public int MaxPoints => Parts.Sum(part => part.MaxPoints);
 
     /// <summary>A part that was not run counts as undecided.</summary>
-    public RunVerdict Verdict => Parts.Select(part => part.Verdict == RunVerdict.NotReached ? RunVerdict.Undecided : part.Verdict).Worst();
+    public VerdictKind Verdict =>
+        Parts.Select(part => part.Verdict == VerdictKind.NotJudged ? VerdictKind.Undecided : part.Verdict).Worst();
 
     public double Seconds => Math.Round(Parts.Sum(part => part.Seconds), 3);
 
@@ -31,11 +34,11 @@ internal sealed record Grade(string Task, IReadOnlyList<PartGrade> Parts)
 /// <param name="Host">The command that runs such a part: <c>check</c>, <c>simulate</c> or <c>test</c>.</param>
 /// <param name="Summary">What happens in it.</param>
 /// <param name="MaxPoints">What it earns if it holds.</param>
-internal sealed record PartGrade(string Name, string Host, string Summary, int MaxPoints)
+public sealed record PartGrade(string Name, string Host, string Summary, int MaxPoints)
 {
-    public RunVerdict Verdict { get; init; } = RunVerdict.NotReached;
+    public VerdictKind Verdict { get; init; } = VerdictKind.NotJudged;
 
-    public int Points => Verdict == RunVerdict.Holds ? MaxPoints : 0;
+    public int Points => Verdict == VerdictKind.Holds ? MaxPoints : 0;
 
     /// <summary>What is wrong, or how much was judged.</summary>
     public string Sentence { get; init; } = "It was not run, because an earlier part did not hold.";
@@ -57,5 +60,5 @@ internal sealed record PartGrade(string Name, string Host, string Summary, int M
 
     public double Seconds { get; init; }
 
-    public PartGrade As(RunVerdict verdict, string sentence) => this with { Verdict = verdict, Sentence = sentence };
+    public PartGrade As(VerdictKind verdict, string sentence) => this with { Verdict = verdict, Sentence = sentence };
 }

@@ -1,18 +1,20 @@
 using System.Text.Json;
+using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>Runs a .NET program to its end, with a folder for its temporary files, and returns what it printed.</summary>
-internal delegate Task<(int Exit, string[] Lines)> RunProgram(string library, string[] arguments, string folder, CancellationToken stopped);
+public delegate Task<(int Exit, string[] Lines)> RunProgram(string library, string[] arguments, string folder, CancellationToken stopped);
 
 /// <summary>
 /// Grading takes place in a process of the student's program, which keeps the grade so far in a file. So there is a grade even if the
 /// solution ends that process, as endless recursion does.
 /// </summary>
-internal static class GradeWorker
+public static class GradeWorker
 {
     public const string Name = "grade-worker";
 
@@ -51,12 +53,12 @@ internal static class GradeWorker
                 + (lines is [var first, ..] && !first.Contains(Name, StringComparison.Ordinal)
                     ? $" It says: {SafeText.Shorten(first, 300)}"
                     : ""));
-            return File.Exists(DoneMark(file)) ? grade : CutShort(grade, RunVerdict.Broken, WhyEnded(exit, lines));
+            return File.Exists(DoneMark(file)) ? grade : CutShort(grade, VerdictKind.Violated, WhyEnded(exit, lines));
         }
         catch (OperationCanceledException)
         {
             var why = stopped.IsCancellationRequested ? "Grading was interrupted." : Grader.OutOfTime;
-            return CutShort(Read(file) ?? throw new OperationCanceledException(why), RunVerdict.Undecided, why);
+            return CutShort(Read(file) ?? throw new OperationCanceledException(why), VerdictKind.Undecided, why);
         }
         finally
         {
@@ -81,8 +83,8 @@ internal static class GradeWorker
         .FirstOrDefault(method => !method.StartsWith("System.", StringComparison.Ordinal)
             && !method.StartsWith("ActorLab.", StringComparison.Ordinal));
 
-    private static Grade CutShort(Grade grade, RunVerdict verdict, string sentence) =>
-        grade.Parts.FirstOrDefault(part => part.Verdict == RunVerdict.NotReached) is { } open
+    private static Grade CutShort(Grade grade, VerdictKind verdict, string sentence) =>
+        grade.Parts.FirstOrDefault(part => part.Verdict == VerdictKind.NotJudged) is { } open
             ? grade.With(open.As(verdict, sentence))
             : grade;
 

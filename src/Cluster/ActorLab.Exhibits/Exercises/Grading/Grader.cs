@@ -1,14 +1,17 @@
 using System.Diagnostics;
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Exercises;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>Takes a solution through the parts of its task.</summary>
 /// <param name="submission">The task and the roles.</param>
 /// <param name="limit">For all parts together. What does not end in time is undecided.</param>
 /// <param name="newTester">Makes the tester for the part that runs on processes.</param>
-internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester> newTester)
+public sealed class Grader(Submission submission, TimeSpan limit, Func<ITester> newTester)
 {
     public const string OutOfTime = "The time was up before this part could be decided: give lab grade a longer --time.";
 
@@ -31,20 +34,20 @@ internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester
             // Every part requires the first, or a solution that does nothing would earn the points for safety.
             // Processes are started only for a solution that has passed all other parts.
             if (index > 0 && (part is Part.OnProcesses ? grade.Parts.Take(index) : grade.Parts.Take(1))
-                .Any(earlier => earlier.Verdict != RunVerdict.Holds))
+                .Any(earlier => earlier.Verdict != VerdictKind.Holds))
             {
                 yield break;
             }
 
             var blank = grade.Parts[index];
             var clock = Stopwatch.StartNew();
-            var work = late.IsCancellationRequested ? Task.FromResult(blank.As(RunVerdict.Undecided, OutOfTime))
+            var work = late.IsCancellationRequested ? Task.FromResult(blank.As(VerdictKind.Undecided, OutOfTime))
                 : part is Part.OnProcesses ? ProcessGrader.Grade(submission, newTester, blank, late.Token)
                 : Task.Factory.StartNew(
                     () => InProcess(part, blank, late.Token),
                     CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
             var stuck = await Watch.Await(work).ConfigureAwait(false);
-            var graded = stuck is null ? await work.ConfigureAwait(false) : blank.As(RunVerdict.Broken, stuck);
+            var graded = stuck is null ? await work.ConfigureAwait(false) : blank.As(VerdictKind.Violated, stuck);
             yield return grade = grade.With(graded with { Seconds = Math.Round(clock.Elapsed.TotalSeconds, 3) });
             if (stuck is not null)
             {
@@ -61,7 +64,12 @@ internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester
             var watched = submission with { RoleAt = (self, nodes) => Watch.Around(submission.RoleAt(self, nodes)) };
             var algorithms = new AlgorithmSet(() => [watched.ToAlgorithm()]);
             var forThree = new Lazy<string?>(() => ThreeNodeProbe.EvidenceOf(watched, late));
-            return submission.Misfit() is { } misfit ? blank.As(RunVerdict.Broken, misfit) : AllScenarios(part, scenario => scenario switch
+            if (submission.Misfit() is { } misfit)
+            {
+                return blank.As(VerdictKind.Violated, misfit);
+            }
+
+            return AllScenarios(part, scenario => scenario switch
             {
                 { Size: not null } when forThree.Value is { } evidence =>
                     ModelCheckGrader.GradeExceptions(algorithms, watched.For(scenario), scenario, blank, late) ?? LeftOut(blank, evidence),
@@ -73,14 +81,14 @@ internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester
         {
             // Outside a turn: in a constructor, a property of the state, or a value that has no canonical form.
             var cause = error.GetBaseException();
-            return blank.As(RunVerdict.Broken, cause is BadInput or NotSupportedException
+            return blank.As(VerdictKind.Violated, cause is BadInput or NotSupportedException
                 ? cause.Message
                 : $"The solution threw {cause.GetType().Name}: {cause.Message}");
         }
     }
 
     private static PartGrade LeftOut(PartGrade blank, string evidence) =>
-        blank.As(RunVerdict.Holds, "Not judged, because this solution is written for exactly three nodes.") with
+        blank.As(VerdictKind.Holds, "Not judged, because this solution is written for exactly three nodes.") with
         {
             Caveat = $"Graded on three nodes only, because the solution {evidence}. Mistakes that need more nodes were not looked for.",
         };
@@ -89,7 +97,7 @@ internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester
     private static PartGrade AllScenarios(Part part, Func<Part, PartGrade> gradeOf)
     {
         var grade = gradeOf(part);
-        if (grade.Verdict != RunVerdict.Holds)
+        if (grade.Verdict != VerdictKind.Holds)
         {
             return grade;
         }
@@ -97,7 +105,7 @@ internal sealed class Grader(Submission submission, TimeSpan limit, Func<ITester
         foreach (var scenario in part.Further)
         {
             var further = gradeOf(scenario);
-            if (further.Verdict != RunVerdict.Holds)
+            if (further.Verdict != VerdictKind.Holds)
             {
                 return further;
             }

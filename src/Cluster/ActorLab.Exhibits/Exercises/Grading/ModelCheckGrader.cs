@@ -1,8 +1,9 @@
 using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Exercises;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>Grades a part with the model checker.</summary>
 internal static class ModelCheckGrader
@@ -28,10 +29,10 @@ internal static class ModelCheckGrader
         if (result.Failure is { } failure)
         {
             blank = blank with { Again = $"check {name} --max-states {MaxUnjudgedWorlds} --property {only}" };
-            return WithStory(blank.As(RunVerdict.Broken, SentenceOf(failure)), new StoryWords(name, target, []), failure.Story, null);
+            return WithStory(blank.As(VerdictKind.Violated, SentenceOf(failure)), new StoryWords(name, target, []), failure.Story, null);
         }
 
-        return !result.Complete && late.IsCancellationRequested ? blank.As(RunVerdict.Undecided, Grader.OutOfTime) : null;
+        return !result.Complete && late.IsCancellationRequested ? blank.As(VerdictKind.Undecided, Grader.OutOfTime) : null;
     }
 
     public static PartGrade Grade(AlgorithmSet algorithms, Submission submission, Part part, PartGrade blank, CancellationToken late)
@@ -44,7 +45,7 @@ internal static class ModelCheckGrader
         blank = blank with { Again = $"check {name} --max-states {maxWorlds}" };
         if (result.Failure is { } failure)
         {
-            return WithStory(blank.As(RunVerdict.Broken, SentenceOf(failure)), words, failure.Story, null);
+            return WithStory(blank.As(VerdictKind.Violated, SentenceOf(failure)), words, failure.Story, null);
         }
 
         if (result.Verdicts.Where(one => one is { Kind: VerdictKind.Violated, Story: not null }).MinBy(one => one.Story!.Steps.Count)
@@ -55,17 +56,17 @@ internal static class ModelCheckGrader
             var clause = violated.Error ?? target.Replay(story.Ordinals, story.LoopsTo)
                 .InTheEnd(isStuck ? submission.Referee.Unanswered : ((Property.Always)violated.Property).Explain!);
             return WithStory(
-                blank.As(RunVerdict.Broken, $"{property} is violated: {clause}.") with { Property = property },
+                blank.As(VerdictKind.Violated, $"{property} is violated: {clause}.") with { Property = property },
                 words, story, violated.Property);
         }
 
-        var worlds = Counted.Of(result.Distinct, "world");
-        return !result.Complete && late.IsCancellationRequested ? blank.As(RunVerdict.Undecided, Grader.OutOfTime)
+        var worlds = Counted.Of(result.Distinct, "state");
+        return !result.Complete && late.IsCancellationRequested ? blank.As(VerdictKind.Undecided, Grader.OutOfTime)
             : result.Verdicts.FirstOrDefault(one => one is { Property: Property.Sometimes, Kind: not VerdictKind.Reached }) is { } goal
                 ? result.Complete
-                    ? blank.As(RunVerdict.Broken, $"There is no run in which {goal.Property.Name}{BoundsOf((Part.Checked)part)}.")
-                    : blank.As(RunVerdict.Undecided, $"The first {worlds} have no run in which {goal.Property.Name}: keep less in states.")
-            : blank.As(RunVerdict.Holds, result.Complete
+                    ? blank.As(VerdictKind.Violated, $"There is no run in which {goal.Property.Name}{BoundsOf((Part.Checked)part)}.")
+                    : blank.As(VerdictKind.Undecided, $"The first {worlds} have no run in which {goal.Property.Name}: keep less in states.")
+            : blank.As(VerdictKind.Holds, result.Complete
                 ? $"No violation in any of the {worlds}."
                 : $"No violation in the first {worlds}, which cover all runs of fewer than {result.Depth} steps.");
     }

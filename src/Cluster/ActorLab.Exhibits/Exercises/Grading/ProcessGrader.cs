@@ -1,8 +1,10 @@
+using ActorLab.Checking;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Exercises;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>Grades a part with <c>lab test</c>, on processes of the student's program.</summary>
 internal static class ProcessGrader
@@ -27,15 +29,15 @@ internal static class ProcessGrader
                 .ConfigureAwait(false);
             var sentence = record.Verdict switch
             {
-                RunVerdict.Holds => $"No violation in {Counted.Of(record.Operations.Succeeded, "operation")} on {record.Nodes} processes.",
-                RunVerdict.Undecided when late.IsCancellationRequested => Grader.OutOfTime,
+                VerdictKind.Holds => $"No violation in {Counted.Of(record.Operations.Succeeded, "operation")} on {record.Nodes} processes.",
+                VerdictKind.Undecided when late.IsCancellationRequested => Grader.OutOfTime,
                 _ => record.Sentence,
             };
             return blank.As(record.Verdict, sentence) with { Property = record.Failure };
         }
         catch (Exception error) when (error is OperationCanceledException or CommandFailed or BadInput or IOException)
         {
-            return blank.As(RunVerdict.Undecided, late.IsCancellationRequested ? Grader.OutOfTime : error.Message);
+            return blank.As(VerdictKind.Undecided, late.IsCancellationRequested ? Grader.OutOfTime : error.Message);
         }
         finally
         {

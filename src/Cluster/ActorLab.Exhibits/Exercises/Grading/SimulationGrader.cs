@@ -2,8 +2,9 @@ using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Exercises;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>Grades a part with the simulator.</summary>
 internal static class SimulationGrader
@@ -34,16 +35,16 @@ internal static class SimulationGrader
             switch (Simulator.Run(scenario, options, late))
             {
                 case null:
-                    return blank.As(RunVerdict.Undecided, Grader.OutOfTime);
+                    return blank.As(VerdictKind.Undecided, Grader.OutOfTime);
                 case { Violation: not null } failed:
                     return Shortened(submission, scenario, options, failed, blank, shrinks, late);
                 case { Ending: Ending.TurnsAreUp } flood:
-                    return blank.As(RunVerdict.Broken, $"The nodes took {MaxTurns:N0} turns in {flood.VirtualTime.TotalSeconds:0.0} s: "
+                    return blank.As(VerdictKind.Violated, $"The nodes took {MaxTurns:N0} turns in {flood.VirtualTime.TotalSeconds:0.0} s: "
                         + "look for messages or timers that cause each other without end.");
                 case var result when result.Verdicts.FirstOrDefault(verdict => verdict.Doubt is not null) is { } open:
-                    return blank.As(RunVerdict.Undecided, $"{open.Property} was not judged: {open.Doubt}");
+                    return blank.As(VerdictKind.Undecided, $"{open.Property} was not judged: {open.Doubt}");
                 case var result:
-                    goals.RemoveAll(goal => result.FindingOf(goal) == Finding.Reached);
+                    goals.RemoveAll(goal => result.FindingOf(goal) == VerdictKind.Reached);
                     answered += result.History.Operations.Count(operation => operation.Outcome == Outcome.Ok);
                     break;
             }
@@ -51,8 +52,8 @@ internal static class SimulationGrader
 
         blank = blank with { Again = $"{again} --runs {part.Runs}" };
         return goals is [var missed, ..]
-            ? blank.As(RunVerdict.Broken, $"None of {part.Runs} runs is one in which {missed}.")
-            : blank.As(RunVerdict.Holds, $"No violation in {part.Runs:N0} runs with {Counted.Of(answered, "operation")}.");
+            ? blank.As(VerdictKind.Violated, $"None of {part.Runs} runs is one in which {missed}.")
+            : blank.As(VerdictKind.Holds, $"No violation in {part.Runs:N0} runs with {Counted.Of(answered, "operation")}.");
     }
 
     private static PartGrade Shortened(
@@ -73,7 +74,7 @@ internal static class SimulationGrader
             ? $"{violation.Where?.ToString() ?? "The solution"} failed: {violation.Reason}"
             : clause is null ? $"{property.Name} is violated. {violation.Reason}"
             : $"{property.Name} is violated: {clause}.";
-        blank = blank.As(RunVerdict.Broken, sentence) with { Property = property?.Name };
+        blank = blank.As(VerdictKind.Violated, sentence) with { Property = property?.Name };
         if (shrunk is null)
         {
             return blank;

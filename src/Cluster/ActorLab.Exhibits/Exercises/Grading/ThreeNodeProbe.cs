@@ -1,7 +1,7 @@
 using ActorLab.Checking;
 using ActorLab.Exercises;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>
 /// Finds out whether a solution is written for exactly three nodes. It lets n1 talk to one partner without any fault, first among three

@@ -2,10 +2,10 @@ using System.Collections.Concurrent;
 using ActorLab.Core;
 using Timer = ActorLab.Core.Timer;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Exhibits;
 
 /// <summary>Notices a handler that does not return. .NET cannot stop its thread, so the grader leaves it behind.</summary>
-internal sealed class TurnWatchdog(int patience = TurnWatchdog.UsualPatience)
+public sealed class TurnWatchdog(int patience = TurnWatchdog.UsualPatience)
 {
     /// <summary>Counted in polls, not seconds: a busy machine or a long garbage collection delays polls and handler alike.</summary>
     private const int UsualPatience = 50;

@@ -1,5 +1,5 @@
 using ActorLab.Core;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 using static ActorLab.Exercises.RegisterCommand;
 
 namespace ActorLab.Exercises;

@@ -1,9 +1,11 @@
 using System.CommandLine;
 using ActorLab.Algorithms.Nakamoto;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using static System.FormattableString;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>
 /// <c>lab experiment double-spend</c>. The attacker holds out for the most confirmations. Nothing that honest miners do depends on her before she

@@ -1,10 +1,11 @@
 using System.CommandLine;
 using ActorLab.Algorithms.Casper;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Simulation;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary><c>lab experiment finality</c>: Casper's bounds from both sides, one coin apart, in the simulator.</summary>
 internal sealed class FinalityExperiment : IExperiment

@@ -1,10 +1,12 @@
 using System.CommandLine;
 using ActorLab.Algorithms.Nakamoto;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Simulation;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>Runs races between the same roles in the simulator, one seed each, or on three temporary processes.</summary>
 internal sealed class RaceTrack : IAsyncDisposable

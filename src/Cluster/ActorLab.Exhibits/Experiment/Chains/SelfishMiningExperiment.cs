@@ -1,9 +1,11 @@
 using System.CommandLine;
 using ActorLab.Algorithms.Nakamoto;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using static System.FormattableString;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary><c>lab experiment selfish-mining</c>: a pool's share of an honest node's chain, on both sides of the threshold.</summary>
 internal sealed class SelfishMiningExperiment : IExperiment

@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>One statement of one session. Sessions are numbered from 1.</summary>
 internal sealed record CaseStep(int Session, string Verb, string? Key = null, string? Value = null)

@@ -1,7 +1,8 @@
 using ActorLab.Checking;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>Played cases as a table of anomaly by level, or one of them step by step.</summary>
 internal static class AnomalyView

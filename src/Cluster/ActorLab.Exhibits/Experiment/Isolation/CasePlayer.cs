@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using ActorLab.Core;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>A database with numbered sessions. Each has at most one statement under way.</summary>
 internal interface ISessionDatabase : IAsyncDisposable

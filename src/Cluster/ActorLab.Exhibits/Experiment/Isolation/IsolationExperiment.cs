@@ -1,17 +1,19 @@
 using System.CommandLine;
 using ActorLab.Cluster;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 using Npgsql;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary><c>lab experiment isolation</c>: plays each anomaly at each level, and reports what happened.</summary>
 internal sealed class IsolationExperiment : IExperiment
 {
     private const string Every = "all";
 
-    private readonly Option<string> _case = Switches.Choice("--case", "Tell one case step by step", Every, [Every, .. AnomalyCase.All.Select(one => one.Name)]);
+    private readonly Option<string> _case = Switches.Choice("--case", "Show one case step by step", Every, [Every, .. AnomalyCase.All.Select(one => one.Name)]);
     private readonly Option<string> _level = Switches.Choice("--level", "Which level", Every, [Every, .. LabSessions.Levels]);
     private readonly Option<string> _against = Switches.Choice("--against", $"The lab's store, or the database in {PostgresStore.Variable}", "lab", "lab", "postgres");
 

@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using ActorLab.Console;
+using ActorLab.Controller;
 using ActorLab.Core;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>The lab's own store on three temporary nodes, over HTTP. Session 1 runs on n1, and so on.</summary>
 internal sealed class LabSessions(TemporaryLab bench) : ISessionDatabase

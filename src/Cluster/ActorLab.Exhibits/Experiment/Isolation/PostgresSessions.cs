@@ -3,7 +3,7 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Npgsql;
 
-namespace ActorLab.Lab.Experiment;
+namespace ActorLab.Exhibits.Experiment;
 
 /// <summary>A real database for comparison. It works in one table with a random name, and drops it afterwards.</summary>
 internal sealed class PostgresSessions : ISessionDatabase

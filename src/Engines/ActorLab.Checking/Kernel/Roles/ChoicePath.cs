@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <summary>Enumerates the ways in which the choices of a turn may fall, the first option first.</summary>
-internal sealed class ChoicePath : IChoices
+public sealed class ChoicePath : IChoices
 {
     private readonly List<(int Taken, int Options)> _path = [];
     private int _next;

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <content>True time, which goes on by steps of its own: at any moment, whatever else may happen.</content>
-internal sealed partial class RoleSpace
+public sealed partial class RoleSpace
 {
     /// <summary>Time stops behind the ticks of the scenario: what lies further is outside, as behind a constraint.</summary>
     private bool IsInTime(IWorld world) =>

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <content>What the environment does: the network loses and doubles, nodes crash and restart.</content>
-internal sealed partial class RoleSpace
+public sealed partial class RoleSpace
 {
     private bool NetworkFaults(ReadOnlySpan<int> world, Successors into, StepKind kind)
     {

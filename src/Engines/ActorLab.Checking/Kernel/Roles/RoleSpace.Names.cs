@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <content>Worlds that are the same modulo names.</content>
-internal sealed partial class RoleSpace
+public sealed partial class RoleSpace
 {
     private readonly Lazy<Renaming[]> _renamings;
 

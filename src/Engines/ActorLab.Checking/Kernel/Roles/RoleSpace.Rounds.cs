@@ -8,7 +8,7 @@ namespace ActorLab.Checking.Kernel;
 /// other, so a behaviour with another one first leads to the same world at the end of the round. Deliveries to different roles
 /// always do; those to one role are tried, from each state that meets them.
 /// </content>
-internal sealed partial class RoleSpace
+public sealed partial class RoleSpace
 {
     /// <summary>So many messages that wait for one role are tried in all orders; of more, neighbours in the order of their numbers.</summary>
     private const int MostInAllOrders = 5;

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <content>Worlds that are the same modulo numbers that grow for ever.</content>
-internal sealed partial class RoleSpace
+public sealed partial class RoleSpace
 {
     private readonly List<int> _leastOfState = [];
     private readonly List<int> _leastOfMessage = [];

@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <content>Steps as people read them.</content>
-internal sealed partial class RoleSpace
+public sealed partial class RoleSpace
 {
     /// <inheritdoc />
     public override StepLabel LabelOf(int label)

@@ -1,7 +1,7 @@
 namespace ActorLab.Checking.Kernel;
 
 /// <content>How a turn changes the world.</content>
-internal sealed partial class RoleSpace
+public sealed partial class RoleSpace
 {
     /// <summary>One turn, in every way it may end, and in every way the node may crash within it.</summary>
     /// <param name="world">The world before.</param>

@@ -1,7 +1,7 @@
 namespace ActorLab.Checking.Kernel;
 
 /// <content>Networks on which a message that its receiver ignores is delivered at once and unseen.</content>
-internal sealed partial class RoleSpace
+public sealed partial class RoleSpace
 {
     /// <summary>Takes out of the network what is used up, and what is ignored after a turn or a crash.</summary>
     /// <param name="world">The world before.</param>

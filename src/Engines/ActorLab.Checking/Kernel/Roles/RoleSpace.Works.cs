@@ -3,7 +3,7 @@ using ActorLab.Core;
 namespace ActorLab.Checking.Kernel;
 
 /// <content>Works of roles, each of which may come to its end at any moment.</content>
-internal sealed partial class RoleSpace
+public sealed partial class RoleSpace
 {
     private static void RefuseWorks(Scenario scenario)
     {

@@ -6,7 +6,7 @@ namespace ActorLab.Checking.Kernel;
 /// The worlds of a scenario of roles. The steps out of a world, always in one order: operations, deliveries, drops,
 /// duplicates, timers, works, crashes, restarts, time.
 /// </summary>
-internal sealed partial class RoleSpace : StateSpace
+public sealed partial class RoleSpace : StateSpace
 {
     private static readonly int Kinds = Enum.GetValues<StepKind>().Length;
 

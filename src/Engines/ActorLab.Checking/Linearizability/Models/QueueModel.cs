@@ -39,7 +39,7 @@ public sealed class QueueModel : HistoryModel
 }
 
 /// <summary>States are what is in the queue.</summary>
-internal sealed class QueueSpecification : MemoSpecification<Seq<string?>>
+public sealed class QueueSpecification : MemoSpecification<Seq<string?>>
 {
     private readonly Numbering<(Does Does, string? Value)> _kinds;
 

@@ -13,7 +13,6 @@ namespace ActorLab.Core;
 /// validate nothing. A source generator would need <c>partial</c> everywhere. The classics keep their attributes, for speed and fixed
 /// tags.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class DerivedCodec
 {
     /// <summary>How deeply records may nest in one value. Without a limit, a peer could overflow the reader's stack.</summary>
@@ -39,12 +38,6 @@ public static class DerivedCodec
         : union.Assembly.GetTypes().Where(type => !type.IsAbstract).OrderBy(type => type.MetadataToken)
             .Select(type => AsCaseOf(union, type)).OfType<Type>()
             .Select((type, i) => (TagsOf(union).First + i, type));
-
-    /// <summary>Why a message or disk of this scenario cannot be written, as a sentence; null if all can.</summary>
-    public static string? WhyNot(Scenario scenario) => scenario.Placements
-        .SelectMany(placement => placement.Role.Protocols.Append(placement.Role.DiskType))
-        .Where(type => type != typeof(Invoke)).Distinct()
-        .Select(WhyNot).FirstOrDefault(sentence => sentence is not null);
 
     /// <summary>Why values of this type cannot be written, as a sentence that names the member at fault; null if they can.</summary>
     public static string? WhyNot(Type type) =>

@@ -10,7 +10,6 @@ namespace ActorLab.Core;
 /// what was stored were damaged. A <see cref="RoleBinding"/> does this for disks and messages; what a role packs into bytes by itself is its own
 /// affair.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PackedTypes
 {
     /// <summary>Registers these, and all that they may hold.</summary>

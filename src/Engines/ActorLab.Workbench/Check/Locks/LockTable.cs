@@ -2,7 +2,7 @@ using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Models;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>One lock with its parameters filled in, and what a check says of it.</summary>
 /// <param name="Name">As <c>lab check</c> takes it.</param>
@@ -21,7 +21,7 @@ internal sealed record LockRow(
         && Conditions.All(IsClaimed);
 
     /// <summary>It holds if the lock is as claimed, also if the claim is that it breaks a condition.</summary>
-    public RunVerdict Verdict => IsAsClaimed ? RunVerdict.Holds : Result.Complete ? RunVerdict.Broken : RunVerdict.Undecided;
+    public VerdictKind Verdict => IsAsClaimed ? VerdictKind.Holds : Result.Complete ? VerdictKind.Violated : VerdictKind.Undecided;
 
     /// <summary>Whether the verdict is the one to expect.</summary>
     public bool IsClaimed(Verdict verdict) =>

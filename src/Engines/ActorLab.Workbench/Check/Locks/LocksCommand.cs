@@ -5,7 +5,7 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab check locks</c>.</summary>
 internal static class LocksCommand
@@ -30,7 +30,7 @@ internal static class LocksCommand
         return command;
     }
 
-    public static RunVerdict VerdictOf(IEnumerable<LockRow> rows) => rows.Select(row => row.Verdict).Worst();
+    public static VerdictKind VerdictOf(IEnumerable<LockRow> rows) => rows.Select(row => row.Verdict).Worst();
 
     private static int Run(AlgorithmSet algorithms, ParseResult parsed)
     {

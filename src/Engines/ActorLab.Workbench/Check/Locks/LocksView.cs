@@ -5,7 +5,7 @@ using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Models;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The table of locks, as people and programs read it.</summary>
 internal sealed class LocksView(IRenderer renderer)
@@ -14,7 +14,7 @@ internal sealed class LocksView(IRenderer renderer)
     {
         renderer.Show(new Output.Table(
             [
-                "lock", Column.Right("processes"), .. DijkstraConditions.All.Select(name => new Column(name)), Column.Right("worlds"),
+                "lock", Column.Right("processes"), .. DijkstraConditions.All.Select(name => new Column(name)), Column.Right("states"),
             ],
             [.. rows.Select(row => (IReadOnlyList<Cell>)
             [
@@ -69,7 +69,7 @@ internal sealed class LocksView(IRenderer renderer)
     {
         var word = CheckView.WordOf(verdict.Kind);
         return verdict.Kind is VerdictKind.Undecided || row.IsClaimed(verdict)
-            ? new Cell(word, verdict.ToVerdict().ToTone())
+            ? new Cell(word, verdict.CountsAs.ToTone())
             : Cell.Bad($"{word}, unexpected");
     }
 

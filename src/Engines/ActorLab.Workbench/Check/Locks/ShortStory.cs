@@ -1,6 +1,6 @@
 using ActorLab.Checking;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A story of a lock, a line to a step: who left which label, and which variables that changed.</summary>
 internal static class ShortStory

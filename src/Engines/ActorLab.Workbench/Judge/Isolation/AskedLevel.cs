@@ -3,13 +3,13 @@ using ActorLab.Console;
 using ActorLab.Core;
 using static ActorLab.Core.IsolationLevel;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A level by one of its names. One that the checker does not have is judged by the two that it lies between.</summary>
 /// <param name="Name">As the user wrote it.</param>
 /// <param name="Weaker">What rules this out rules out the level.</param>
 /// <param name="Stronger">If this holds, so does the level.</param>
-internal sealed record AskedLevel(string Name, IsolationLevel Weaker, IsolationLevel Stronger)
+public sealed record AskedLevel(string Name, IsolationLevel Weaker, IsolationLevel Stronger)
 {
     /// <summary>Elle's further names. Repeatable read differs from serializable only in predicate reads, which these histories lack.</summary>
     private static readonly (IsolationLevel Weaker, IsolationLevel Stronger, string[] Names)[] Others =
@@ -32,8 +32,8 @@ internal sealed record AskedLevel(string Name, IsolationLevel Weaker, IsolationL
     ];
 
     /// <summary>How the verdict comes about, if the name is not the checker's own.</summary>
-    public string? Remark => Weaker != Stronger ? $"{Name} is judged by its neighbours: it holds if {Stronger} does, and is ruled out if {Weaker} is."
-        : Name != Stronger.Name ? $"{Name} is judged as {Stronger}."
+    public string? Remark => Weaker != Stronger ? $"{Name} is decided by its neighbours: it holds if {Stronger} does, and is ruled out if {Weaker} is."
+        : Name != Stronger.Name ? $"{Name} is checked as {Stronger}."
         : null;
 
     /// <exception cref="BadInput">No level has that name.</exception>

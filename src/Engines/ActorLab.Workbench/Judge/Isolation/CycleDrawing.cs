@@ -2,7 +2,7 @@ using System.Text;
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A cycle as SVG. The transactions stand in two columns, and the arrows run clockwise: down the right one and up the left.</summary>
 internal sealed class CycleDrawing

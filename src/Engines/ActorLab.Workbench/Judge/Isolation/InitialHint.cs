@@ -1,7 +1,7 @@
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Reads of values that nobody wrote often mean only that the registers did not start where <c>--initial</c> says.</summary>
 internal static class InitialHint

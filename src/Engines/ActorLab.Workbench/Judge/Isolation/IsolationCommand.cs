@@ -4,7 +4,7 @@ using ActorLab.Console;
 using ActorLab.Core;
 using Command = System.CommandLine.Command;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary><c>lab judge isolation</c>.</summary>
 internal static class IsolationCommand

@@ -2,10 +2,10 @@ using System.Diagnostics;
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Judges the runs of a transactional algorithm for one level.</summary>
-internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSpan? timeLimit = null)
+public sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSpan? timeLimit = null)
     : HistoryJudge(Mutant.Isolation, $"The transactions satisfy {guarantee.Level}.")
 {
     /// <summary>The checker has no clock, so time is the number of completions so far. That preserves which transactions overlap.</summary>
@@ -65,12 +65,12 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
                 ? "" : $" --initial {string.Join(',', guarantee.Initial.Select(pair => $"{pair.Key}={pair.Value}"))}");
         var (result, doubt) = Check(history, transactions, options, isPartial: false);
         var verdict = new HistoryVerdict(
-            JudgeChoice.Isolation, HistoryStanding.Undecided, doubt ?? result!.Reason ?? "", result?.Judged ?? 0);
+            JudgeChoice.Isolation, VerdictKind.Undecided, doubt ?? result!.Reason ?? "", result?.Judged ?? 0);
         if (doubt is not null || result!.Holds[level] != false)
         {
             var holds = verdict with
             {
-                Standing = HistoryStanding.Holds,
+                Kind = VerdictKind.Holds,
                 Sentence = $"{Counted.Of(verdict.Judged, "committed transaction")} satisfy {level}.",
             };
             return new Examined(doubt is null && result!.Judged > 0 ? holds : verdict, judged, words, ReportPart.Empty);
@@ -84,7 +84,7 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
         var last = transactions.Operations[proof[^1]];
         verdict = verdict with
         {
-            Standing = HistoryStanding.Broken,
+            Kind = VerdictKind.Violated,
             Sentence = $"Transaction {last.Number} of {last.Client} ({Anomaly.NameOf(proof[^1])}) shows {anomaly.Name}"
                 + $"{(anomaly.CommonName is { } name ? $" ({name})" : "")}, which {level} forbids. {Explanation(anomaly)}",
             At = last.CompletedAt ?? last.InvokedAt,
@@ -140,7 +140,7 @@ internal sealed class IsolationJudge(HistoryGuarantee.Isolated guarantee, TimeSp
                 false when result.Anomalies.Any(anomaly => anomaly.Name == Anomaly.GarbageRead) =>
                     isPartial ? "A transaction read a value whose write is not in the recording, which may be incomplete."
                     : MayHaveWritten(transactions) < MayHaveWritten(history)
-                        ? "A transaction read a value whose write may be among the operations that the judge leaves out."
+                        ? "A transaction read a value whose write may be among the operations that the checker leaves out."
                         : null,
                 _ => null,
             });

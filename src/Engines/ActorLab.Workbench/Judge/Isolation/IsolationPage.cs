@@ -1,7 +1,7 @@
 using ActorLab.Checking;
-using static ActorLab.Lab.ReportPart;
+using static ActorLab.Workbench.ReportPart;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A verdict on isolation: the levels, and the cycles of each anomaly.</summary>
 internal static class IsolationPage

@@ -1,13 +1,13 @@
 using ActorLab.Checking;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A judged file, in the words that the terminal and the page share.</summary>
 /// <param name="File">The history.</param>
 /// <param name="Result">The verdicts.</param>
 /// <param name="Level">The level that was asked for; null for all.</param>
-internal sealed record IsolationReport(FileHistory File, IsolationResult Result, AskedLevel? Level)
+public sealed record IsolationReport(FileHistory File, IsolationResult Result, AskedLevel? Level)
 {
     /// <summary>Longer cycles are abridged, except in JSON.</summary>
     public const int MaxShown = 24;
@@ -17,7 +17,7 @@ internal sealed record IsolationReport(FileHistory File, IsolationResult Result,
         : Result.Strongest is null ? null
         : Result.Holds[IsolationLevel.StrictSerializable] != false;
 
-    public RunVerdict Verdict => Passes switch { true => RunVerdict.Holds, false => RunVerdict.Broken, null => RunVerdict.Undecided };
+    public VerdictKind Verdict => Passes switch { true => VerdictKind.Holds, false => VerdictKind.Violated, null => VerdictKind.Undecided };
 
     public int Exit => Verdict.ToExitCode();
 

@@ -3,7 +3,7 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A verdict on isolation as text and as JSON.</summary>
 internal static class IsolationView
@@ -23,7 +23,7 @@ internal static class IsolationView
             renderer.Show(LevelsOf(report));
         }
 
-        Line($"{report.Totals}; read in {report.File.Reading.TotalMilliseconds:N0} ms, judged in {report.Result.Elapsed.TotalMilliseconds:N0} ms");
+        Line($"{report.Totals}; read in {report.File.Reading.TotalMilliseconds:N0} ms, checked in {report.Result.Elapsed.TotalMilliseconds:N0} ms");
 
         void Line(Cell cell) => renderer.Show(new Output.Line([cell]));
     }

@@ -1,6 +1,6 @@
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>A minimal history for each anomaly, on keys and clients of its own.</summary>
 internal static class PlantedAnomalies

@@ -1,10 +1,10 @@
 using System.Globalization;
 using ActorLab.Core;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>The workload and the database behind a generated history of transactions.</summary>
-internal sealed record TxnShape
+public sealed record TxnShape
 {
     public int Transactions { get; init; } = 1000;
 
@@ -29,7 +29,7 @@ internal sealed record TxnShape
 }
 
 /// <summary>Runs random transactions of one to four steps against a small multi-version database.</summary>
-internal sealed class TxnGenerator
+public sealed class TxnGenerator
 {
     private const int MaxLag = 20;
 

@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
-internal enum CodeTokenKind
+public enum CodeTokenKind
 {
     Word,
     Mark,
@@ -13,13 +13,13 @@ internal enum CodeTokenKind
 
 /// <param name="Kind">What it is.</param>
 /// <param name="Piece">For a string, its content.</param>
-internal sealed record CodeToken(CodeTokenKind Kind, TextPiece Piece)
+public sealed record CodeToken(CodeTokenKind Kind, TextPiece Piece)
 {
     public bool Is(params ReadOnlySpan<string> code) => Kind != CodeTokenKind.Text && code.Contains(Piece.Text);
 }
 
 /// <summary>Divides C# into tokens, with strings of every kind. Neither the lab nor the page's small engine has the compiler.</summary>
-internal sealed partial class CSharpTokens(TextPiece source)
+public sealed partial class CSharpTokens(TextPiece source)
 {
     private const int MaxDepth = 20;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>Reads the strings, numbers and comments of C#. A string has the name of what it is assigned to, or compared with.</summary>
 internal sealed partial class CSharpValues

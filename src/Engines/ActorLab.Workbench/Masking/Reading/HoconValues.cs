@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// Reads the values of HOCON, and so of JSON with comments. Akka's parser gives no positions, and refuses a fragment such as one of several

@@ -2,13 +2,13 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Workbench;
 
 /// <summary>
 /// A part of a file as its program reads it, that is without escapes. It knows where each character stands in the file, so a password in
 /// HOCON in a C# string can be replaced in place.
 /// </summary>
-internal sealed partial class TextPiece
+public sealed partial class TextPiece
 {
     /// <summary>Stands for the code in an interpolated string.</summary>
     public const char Hole = '\uFFFC';
@@ -70,7 +70,7 @@ internal sealed partial class TextPiece
 }
 
 /// <summary>How a value is written, which decides what may take its place.</summary>
-internal enum ValueForm
+public enum ValueForm
 {
     Quoted,
 
@@ -88,4 +88,4 @@ internal enum ValueForm
 /// <param name="Name">Such as <c>shop.db.password</c>; empty if it has none.</param>
 /// <param name="Piece">Without its quotes.</param>
 /// <param name="Form">How it is written.</param>
-internal sealed record NamedValue(string Name, TextPiece Piece, ValueForm Form);
+public sealed record NamedValue(string Name, TextPiece Piece, ValueForm Form);

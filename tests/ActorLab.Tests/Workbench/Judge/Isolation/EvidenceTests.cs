@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorLab.Checking;
-using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Isolation;
 
@@ -24,7 +24,7 @@ public sealed class EvidenceTests : IDisposable
         var json = JsonNode.Parse(IsolationView.JsonOf(report))!;
         Assert.Equal(("unknown", 0, 1), ((string?)json["strongest"], (int)json["judged"]!, (int)json["leftOut"]!));
         Assert.All(json["holds"]!.AsObject(), level => Assert.Null(level.Value));
-        Assert.DoesNotMatch("class=\"(Good|verdict Holds)", IsolationPage.Of(report, "h").ToHtml());
+        Assert.DoesNotMatch("class=\"(Good|verdict holds)", IsolationPage.Of(report, "h").ToHtml());
     }
 
     [Fact]

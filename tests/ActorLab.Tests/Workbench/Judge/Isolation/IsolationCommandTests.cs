@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Lab;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Isolation;
 

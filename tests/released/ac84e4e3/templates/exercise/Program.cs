@@ -1,1 +1,0 @@
-return await Exercise.Run(args, "causal-broadcast", Solution.RoleAt);

@@ -1,1 +1,0 @@
-return await Exercise.Run(args, "mutex", Solution.RoleAt);
