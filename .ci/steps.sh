@@ -2,7 +2,7 @@
 work=$(mktemp -d)
 passed=0
 failed=0
-lab=src/ActorLab.Lab/bin/Debug/net10.0/lab
+lab=src/ActorLab.Lab/bin/Debug/net11.0/lab
 
 step() { # step NAME COMMAND...: one check
   local name=$1

@@ -14,7 +14,7 @@ const ASSEMBLIES = [
   ["Engines/ActorLab.Core"], ["Engines/ActorLab.Checking"], ["Engines/ActorLab.Simulation"], ["Engines/ActorLab.Models"],
   ["ActorLab.Algorithms"], ["Cluster/ActorLab.Cluster"], ["Cluster/ActorLab.Exhibits"], ["Applications/ActorLab.Agent"],
   ["ActorLab.Testing"], ["ActorLab.Lab", "lab"],
-].map(([project, name = project.split("/").pop()]) => `src/${project}/obj/Debug/net10.0/${name}`);
+].map(([project, name = project.split("/").pop()]) => `src/${project}/obj/Debug/net11.0/${name}`);
 
 /**
  * @param {string} clone A built clone.
@@ -43,7 +43,7 @@ ${[...pages.keys()].sort().map((space) => `- [${space}](${space}.md)`).join("\n"
 function readTypes(clone) {
   const folder = mkdtempSync(join(tmpdir(), "actorlab-api-"));
   try {
-    const program = resolve(clone, "src/ActorLab.Site/bin/Debug/net10.0/ActorLab.Site");
+    const program = resolve(clone, "src/ActorLab.Site/bin/Debug/net11.0/ActorLab.Site");
     execFileSync(program, ["api", folder, ...ASSEMBLIES.map((path) => resolve(clone, `${path}.dll`))], { stdio: "inherit" });
     return JSON.parse(readFileSync(join(folder, "api.json"), "utf8"));
   } finally {

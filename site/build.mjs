@@ -22,9 +22,9 @@ async function main() {
   const out = resolve(positionals[0]);
   if (existsSync(out) && readdirSync(out).length > 0) throw new Error(`The site needs a new or empty folder, and ${out} is not one.`);
   const root = `/${values.base}/`.replace(/\/+/g, "/");
-  const lab = resolve(values.built, "src/ActorLab.Lab/bin/Debug/net10.0/lab");
+  const lab = resolve(values.built, "src/ActorLab.Lab/bin/Debug/net11.0/lab");
   if (!existsSync(`${lab}.xml`)) throw new Error(`${lab}.xml is missing: run dotnet build -p:FullBuild=true in the root first.`);
-  execFileSync(resolve(values.built, "src/ActorLab.Site/bin/Debug/net10.0/ActorLab.Site"), ["--out", out], { stdio: "inherit" });
+  execFileSync(resolve(values.built, "src/ActorLab.Site/bin/Debug/net11.0/ActorLab.Site"), ["--out", out], { stdio: "inherit" });
 
   // The pages must lie below this folder, so that Vite finds its packages.
   mkdirSync(join(repository, "site/obj"), { recursive: true });

@@ -25,7 +25,7 @@ jobs:
       matrix:
         part: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '[""]'
-          || '["", "algorithms", "lab", "specs", "applications", "mutants", "packages", "newest-dotnet", "wine", "manual"]') }}
+          || '["", "algorithms", "lab", "specs", "applications", "mutants", "packages", "wine", "manual"]') }}
     # As root on Debian, .ci/install adds Chromium, etcd and PostgreSQL. The init process reaps the nodes that tests kill.
     container:
       image: debian:12
@@ -41,7 +41,7 @@ jobs:
           fetch-depth: 0 # .ci/new-files reads the history
       - uses: actions/setup-dotnet@v6
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - uses: mamba-org/setup-micromamba@v3
         if: matrix.part == 'wine'
       - run: .ci/run ${{ matrix.part && '--weekly' }} ${{ matrix.part }}
@@ -54,7 +54,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-dotnet@v6
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # apart from the runner's own SDKs, so that this one is used
       - name: Look for packages with known vulnerabilities
@@ -75,13 +75,13 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-dotnet@v6
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # apart from the runner's own SDKs, so that this one is used
       - name: Start a lab, break it, and end it
         run: |
           dotnet run --project src/ActorLab.Lab -- up --detach
-          PATH=$PWD/src/ActorLab.Lab/bin/Debug/net10.0:$PATH
+          PATH=$PWD/src/ActorLab.Lab/bin/Debug/net11.0:$PATH
           pbm partition split 'n1,n2|n3,n4,n5'
           pbm raft put colour blue --node n4 --timeout 30s
           pbm partition heal

@@ -60,7 +60,7 @@ public sealed partial class PrivateMemberTests
 
     [Fact]
     public void A_hook_that_is_not_in_the_table_replaces_a_public_method() =>
-        Assert.All(Hooks.For(Environment.Version, isUnix: true).Select(hook => hook.Site.Target).Except(DotNetInternals.All), target =>
+        Assert.All(Hooks.For(isUnix: true).Select(hook => hook.Site.Target).Except(DotNetInternals.All), target =>
         {
             var type = Type.GetType($"{target.Type}, {target.Assembly}")!;
             Assert.True(type.IsPublic);

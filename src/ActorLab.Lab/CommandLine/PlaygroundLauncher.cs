@@ -19,7 +19,7 @@ internal static class PlaygroundLauncher
             return StaticSite.In(installed).Play(request);
         }
 
-        // In a clone, this program is in a folder such as src/ActorLab.Lab/bin/Debug/net10.0.
+        // In a clone, this program is in a folder such as src/ActorLab.Lab/bin/Debug/net11.0.
         var project = Path.GetFullPath("../../../../../src/ActorLab.Site/ActorLab.Site.csproj", AppContext.BaseDirectory);
         return File.Exists(project)
             ? BuildAndPlay(project, request)

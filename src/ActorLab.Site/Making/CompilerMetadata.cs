@@ -10,7 +10,8 @@ internal static class CompilerMetadata
     private static readonly string[] Names = [Generated, "NullableAttribute", "NullableContextAttribute", "DebuggerBrowsableAttribute"];
 
     /// <param name="path">An assembly, in a folder with those that it refers to.</param>
-    public static void RemoveFrom(string path)
+    /// <param name="withResources">Whether its embedded resources are removed too.</param>
+    public static void RemoveFrom(string path, bool withResources)
     {
         using var resolver = new DefaultAssemblyResolver();
         resolver.AddSearchDirectory(Path.GetDirectoryName(path));
@@ -31,6 +32,11 @@ internal static class CompilerMetadata
         foreach (var parameter in methods.SelectMany(method => method.Parameters))
         {
             parameter.Name = "";
+        }
+
+        if (withResources)
+        {
+            module.Resources.Clear();
         }
 
         module.Write(path);

@@ -12,7 +12,7 @@ internal sealed class Inputs
         var file = Path.Combine(folder, "inputs.txt");
         _values = File.ReadLines(file).Select(line => line.Split('=', 2)).ToLookup(pair => pair[0], pair => pair[1]);
         Cache = new BuildCache(Path.Combine(folder, "cache"));
-        var libraries = Directory.GetFiles(Browser("lib/net10.0"), "*.dll")
+        var libraries = Directory.GetFiles(Browser("lib/net11.0"), "*.dll")
             .Where(path => !Path.GetFileName(path).StartsWith("Microsoft.VisualBasic", StringComparison.Ordinal));
         Framework = [Path.Combine(Native, "System.Private.CoreLib.dll"), .. libraries.Order()];
         foreach (var path in Framework.Concat(_values["library"]))

@@ -21,7 +21,7 @@ internal static class Trimmer
         "System.Diagnostics.Tracing.EventSource.IsSupported", "System.Diagnostics.Debugger.IsSupported",
         "System.Diagnostics.Metrics.Meter.IsSupported", "System.Runtime.Serialization.EnableUnsafeBinaryFormatterSerialization",
         "System.Resources.ResourceManager.AllowCustomResourceTypes", "System.StartupHookProvider.IsSupported",
-        "System.Reflection.Metadata.MetadataUpdater.IsSupported", Engine.WholeFeature,
+        "System.Reflection.Metadata.MetadataUpdater.IsSupported", "System.Text.Encoding.EnableUnsafeUTF7Encoding", Engine.WholeFeature,
     ];
 
     /// <summary>What JavaScript calls, and the generated code that registers it.</summary>
@@ -51,16 +51,23 @@ internal static class Trimmer
             File.WriteAllText(entry, keepsEngine ? EngineEntry : "<linker />");
             foreach (var name in roots.Concat(Tools))
             {
-                CompilerMetadata.RemoveFrom(Path.Combine(given, $"{name}.dll"));
+                // The resources are the files of reports, which only the whole engine reads.
+                CompilerMetadata.RemoveFrom(Path.Combine(given, $"{name}.dll"), withResources: keepsEngine);
             }
 
             Run(inputs.Trimmer,
             [
                 "-d", given, "-out", trimmed, "--trim-mode", "link", "--action", "link", "--skip-unresolved", "true", "--notrimwarn",
-                .. roots.SelectMany(name => new[] { "-a", Path.Combine(given, $"{name}.dll"), "all" }),
+                .. roots.SelectMany(name => new[] { "-a", name, "all" }),
                 .. FeaturesLeftOut.SelectMany(feature => new[] { "--feature", feature, "false" }),
                 "--feature", "System.Globalization.Invariant", "true", "-x", entry,
+                "--feature", "System.TimeZoneInfo.Invariant", keepsEngine ? "true" : "false", // Roles have no calendar.
             ]);
+            foreach (var file in Directory.GetFiles(trimmed, "System.*.dll"))
+            {
+                UnusedMessages.RemoveFrom(file);
+            }
+
             var kept = Directory.GetFiles(trimmed, "*.dll").Order();
             return [.. kept.Select(file => new SiteFile(Path.GetFileName(file), File.ReadAllBytes(file)))];
         }

@@ -32,7 +32,7 @@ public sealed class UserInputSpecs : IDisposable
     {
         _here.Write("Sums/Sums.csproj", """
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><OutputType>Exe</OutputType><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <PropertyGroup><OutputType>Exe</OutputType><TargetFramework>net11.0</TargetFramework></PropertyGroup>
               <ItemGroup><PackageReference Include="Akka" Version="1.5.75" /></ItemGroup>
             </Project>
             """);

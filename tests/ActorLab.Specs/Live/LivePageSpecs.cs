@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using ActorLab.Console;
 using ActorLab.Specs.Playground;
 using ActorLab.Specs.Processes;

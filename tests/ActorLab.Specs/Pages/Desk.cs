@@ -73,7 +73,7 @@ internal sealed class Desk : IAsyncDisposable
         if (!Directory.Exists(_home))
         {
             await Type($"git clone -q '{_root}' '{_home}' && cd '{_home}'", CloneLimit);
-            await Type("unset FullBuild; PATH=$PWD/src/ActorLab.Lab/bin/Debug/net10.0:$PATH", CloneLimit);
+            await Type("unset FullBuild; PATH=$PWD/src/ActorLab.Lab/bin/Debug/net11.0:$PATH", CloneLimit);
         }
     }
 

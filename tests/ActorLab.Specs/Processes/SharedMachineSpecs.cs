@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Net.Http.Json;
 using System.Runtime.Versioning;
 using ActorLab.Cluster;
 using ActorLab.Console;

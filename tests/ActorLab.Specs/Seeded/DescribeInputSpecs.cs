@@ -201,7 +201,7 @@ public sealed class DescribeInputSpecs : IDisposable
         _here.Write($"{folder}/Program.cs", code);
         _here.Write($"{folder}/{Path.GetFileName(folder)}.csproj", $"""
             <Project Sdk="Microsoft.NET.Sdk.Web">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
               <ItemGroup>{items}</ItemGroup>
             </Project>
             """);

@@ -22,7 +22,7 @@ public sealed class DescribeSpecs : IDisposable
         _here.Write("Notes/Notes.csproj", """
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><UserSecretsId>notes</UserSecretsId>
+                <TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><UserSecretsId>notes</UserSecretsId>
               </PropertyGroup>
             </Project>
             """);
@@ -64,7 +64,7 @@ public sealed class DescribeSpecs : IDisposable
         var version = typeof(Akka.Hosting.ActorRegistry).Assembly.GetName().Version!.ToString(3);
         _here.Write("Farm/Farm.csproj", $"""
             <Project Sdk="Microsoft.NET.Sdk.Web">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
               <ItemGroup><PackageReference Include="Akka.Cluster.Hosting" Version="{version}" /></ItemGroup>
             </Project>
             """);
@@ -122,7 +122,7 @@ public sealed class DescribeSpecs : IDisposable
     public async Task A_program_that_cannot_start_is_undecided()
     {
         _here.Write("Broken/Broken.csproj", """
-            <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>
+            <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>
             """);
         _here.Write("Broken/Program.cs", """throw new System.Exception("The licence has expired.");""");
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Net.Http.Json;
 using ActorLab.Agent;
 using ActorLab.Controller;
 using ActorLab.Specs.Applications;

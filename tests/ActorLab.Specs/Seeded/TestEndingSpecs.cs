@@ -55,7 +55,7 @@ public sealed class TestEndingSpecs : IDisposable
 
     /// <summary>The lab has built the project.</summary>
     private static ProcessStartInfo DotnetTest(string project, string framework, string filter, params string[] more) =>
-        new("dotnet", ["test", Path.Combine(project, $"bin/Debug/net10.0/{framework}.Suite.dll"), "--filter", filter, .. more]);
+        new("dotnet", ["test", Path.Combine(project, $"bin/Debug/net11.0/{framework}.Suite.dll"), "--filter", filter, .. more]);
 
     private static IEnumerable<(string Name, string Status)> ResultsIn(XDocument report) =>
         from result in report.Descendants(Trx + "UnitTestResult")

@@ -32,9 +32,10 @@ public sealed class VersionTests : IDisposable
     }
 
     [Theory]
-    [InlineData("8.0.0", "10.0.0")]
-    [InlineData("10.0.3", "10.0.3")]
-    [InlineData("11.0.0-rc.1", "11.0.0-rc.1")]
+    [InlineData("8.0.0", "11.0.0")]
+    [InlineData("10.0.3", "11.0.0")]
+    [InlineData("11.0.3", "11.0.3")]
+    [InlineData("12.0.0-rc.1", "12.0.0-rc.1")]
     public void A_program_runs_on_the_labs_runtime_unless_it_needs_a_later_one(string own, string wanted)
     {
         var options = OptionsFor($$"""{ "framework": { "name": "Microsoft.NETCore.App", "version": "{{own}}" } }""");

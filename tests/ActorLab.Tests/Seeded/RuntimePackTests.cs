@@ -12,11 +12,10 @@ public sealed class RuntimePackTests : IDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorlab-test-");
 
     [Theory]
-    [InlineData("win-x64", "10.0.14")]
-    [InlineData("osx-arm64", "10.0.14")]
-    [InlineData("linux-arm64", "10.0.14")]
-    [InlineData("linux-x64", "10.0.15")]
-    [InlineData("linux-x64", "11.0.0")]
+    [InlineData("win-x64", "11.0.0")]
+    [InlineData("osx-arm64", "11.0.0")]
+    [InlineData("linux-arm64", "11.0.0")]
+    [InlineData("linux-x64", "11.0.1")]
     public async Task Every_hook_finds_its_method(string system, string version)
     {
         var runtime = _folder.CreateSubdirectory("runtime").FullName;
@@ -26,7 +25,7 @@ public sealed class RuntimePackTests : IDisposable
             File.Copy(file, Path.Combine(runtime, Path.GetFileName(file)), overwrite: true);
         }
 
-        var hooks = Hooks.For(new Version(version), isUnix: !system.StartsWith("win", StringComparison.Ordinal));
+        var hooks = Hooks.For(isUnix: !system.StartsWith("win", StringComparison.Ordinal));
         Patcher.Patch(runtime, _folder.FullName, [.. hooks.Select(one => one.Site)]);
 
         using var core = ModuleDefinition.ReadModule(Path.Combine(_folder.FullName, $"{RuntimeMember.CoreLibrary}.dll"));
@@ -40,7 +39,7 @@ public sealed class RuntimePackTests : IDisposable
     {
         await File.WriteAllTextAsync(Path.Combine(_folder.FullName, "Pack.csproj"), $"""
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><NuGetAudit>false</NuGetAudit></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><NuGetAudit>false</NuGetAudit></PropertyGroup>
               <ItemGroup><PackageDownload Include="{package}" Version="[{version}]" /></ItemGroup>
             </Project>
             """);

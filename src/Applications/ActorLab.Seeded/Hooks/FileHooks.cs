@@ -128,9 +128,7 @@ internal static class FileHooks
     [Hook(DotNetInternals.SetFlags, IsBefore = true)]
     public static void Change(ref string path, ref byte more) => path = ForWriting(path);
 
-    [Hook(DotNetInternals.Rename, IsBefore = true)]
     [Hook(DotNetInternals.Link, IsBefore = true)]
-    [Hook(DotNetInternals.LinkOfTar, IsBefore = true)]
     public static void Move(ref string from, ref string to) => (from, to) = (ForWriting(from), ForWriting(to));
 
     /// <summary>The target counts as changed too, because the system would write through the link.</summary>

@@ -18,9 +18,9 @@ public static class Hooks
         typeof(RequestHooks), typeof(WindowsFileHooks),
     ];
 
-    /// <summary>The hooks for a version of .NET, each with the method that it replaces.</summary>
-    public static IEnumerable<(MethodInfo Method, HookSite Site)> For(Version runtime, bool isUnix) =>
-        Owners.SelectMany(HookAttribute.SitesOf).Where(hook => hook.Site.Target.IsExpectedIn(runtime, isUnix));
+    /// <summary>The hooks for Unix or for Windows, each with the method that it replaces.</summary>
+    public static IEnumerable<(MethodInfo Method, HookSite Site)> For(bool isUnix) =>
+        Owners.SelectMany(HookAttribute.SitesOf).Where(hook => hook.Site.Target.IsExpectedOn(isUnix));
 
     /// <summary>Call it once, at the start of a process that runs on the <see cref="PrivateRuntime"/>.</summary>
     /// <exception cref="CannotSimulate">A private member is missing, or a hook has no effect.</exception>
@@ -36,7 +36,7 @@ public static class Hooks
         }
 
         var pointers = typeof(object).Assembly.GetType(HookSwitch.AddedClass);
-        foreach (var (method, site) in For(Environment.Version, isUnix: !OperatingSystem.IsWindows()))
+        foreach (var (method, site) in For(isUnix: !OperatingSystem.IsWindows()))
         {
             var pointer = pointers?.GetField(site.Name) ?? throw CannotSimulate.Without($"{site.Target}");
             pointer.SetValue(null, method.MethodHandle.GetFunctionPointer());

@@ -34,7 +34,7 @@ public static class PrivateRuntime
     /// <exception cref="CannotSimulate">This .NET lacks a hooked method, or the folder cannot be written.</exception>
     public static string Require(string cache, Action<string> making, Action<string>? precompile = null, List<HookSite>? hooks = null)
     {
-        hooks ??= [.. Hooks.For(Environment.Version, isUnix: !OperatingSystem.IsWindows()).Select(hook => hook.Site)];
+        hooks ??= [.. Hooks.For(isUnix: !OperatingSystem.IsWindows()).Select(hook => hook.Site)];
         var frameworks = string.Join(' ', InstalledFrameworks());
         var identity = $"{Revision} {precompile is null} {typeof(object).Module.ModuleVersionId} {frameworks} {string.Join(' ', hooks)}";
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(identity)))[..12];

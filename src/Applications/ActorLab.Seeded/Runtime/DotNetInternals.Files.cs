@@ -47,9 +47,6 @@ public static partial class DotNetInternals
     [MemberOf(Unix, IsUnixOnly = true)]
     public const string SetFlags = "LChflags(String,UInt32)";
 
-    [MemberOf(Unix, IsUnixOnly = true, Until = 10)]
-    public const string Rename = "Rename(String,String)";
-
     [MemberOf(Unix, IsUnixOnly = true)]
     public const string RenameSpan = "Rename(ReadOnlySpan`1,ReadOnlySpan`1)";
 
@@ -94,9 +91,6 @@ public static partial class DotNetInternals
 
     [MemberOf(Unix, "System.Formats.Tar", IsUnixOnly = true)]
     public const string StatLinkOfTar = "LStat(String,FileStatus&) ";
-
-    [MemberOf(Unix, "System.Formats.Tar", IsUnixOnly = true, Until = 10)]
-    public const string LinkOfTar = "Link(String,String) ";
 
     [MemberOf("System.IO.FileSystemWatcher", "System.IO.FileSystem.Watcher")]
     public const string WatchFiles = "StartRaisingEventsIfNotDisposed()";

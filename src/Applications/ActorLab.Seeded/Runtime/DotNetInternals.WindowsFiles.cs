@@ -60,7 +60,7 @@ public static partial class DotNetInternals
     [MemberOf(Kernel32, IsWindowsOnly = true)]
     public const string WindowsSymbolicLink = "CreateSymbolicLink(String,String,Boolean)";
 
-    [MemberOf(Kernel32, Since = 11, IsWindowsOnly = true)]
+    [MemberOf(Kernel32, IsWindowsOnly = true)]
     public const string WindowsHardLink = "CreateHardLink(String,String)";
 
     [MemberOf(Kernel32, IsWindowsOnly = true)]

@@ -69,17 +69,8 @@ public static partial class DotNetInternals
     [MemberOf("System.Reflection.Emit.RuntimeILGenerator")]
     public const string EmitFieldInAssembly = "Emit(OpCode,FieldInfo) ";
 
-    [MemberOf("System.Threading.Monitor", Until = 10)]
-    public const string EnterMonitor = "Enter_Slowpath(Object)";
-
-    [MemberOf("System.Threading.Monitor", Until = 10)]
-    public const string TryEnterMonitor = "TryEnter_Slowpath(Object,Int32)";
-
-    [MemberOf("System.Threading.Lock", Until = 10)]
-    public const string TryEnterLock = "TryEnterSlow(Int32,ThreadId)";
-
-    [MemberOf("System.Threading.Lock", Since = 11)]
-    public const string TryEnterAnyLock = "TryEnterSlow(Int32,Int32)";
+    [MemberOf("System.Threading.Lock")]
+    public const string TryEnterLock = "TryEnterSlow(Int32,Int32)";
 
     [MemberOf("System.Reflection.RuntimeAssembly")]
     public const string ReadResource = "GetManifestResourceStream(String)";
@@ -214,9 +205,6 @@ public static partial class DotNetInternals
     [MemberOf(Timer)]
     public const string TimerCanceled = "_canceled";
 
-    [MemberOf("System.Threading.Lock", Until = 10)]
-    public const string LockOwner = "_owningThreadId";
-
     [MemberOf("System.Threading.Thread")]
     public const string StartRoutine = "_startHelper";
 
@@ -286,9 +274,6 @@ public static partial class DotNetInternals
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = TimerCanceled)]
     public static extern ref bool IsCanceled([UnsafeAccessorType(Timer + InCore)] object timer);
 
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = LockOwner)]
-    public static extern ref uint OwnerOf(Lock gate);
-
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = JsonLastRoot)]
     public static extern ref JsonTypeInfo? LastRootOf(JsonSerializerOptions options);
 
@@ -303,7 +288,7 @@ public static partial class DotNetInternals
             Random.Shared.GetType().GetField("t_random", BindingFlags.Static | BindingFlags.NonPublic)!.SetValue(null, null);
 
         [UnsafeAccessor(UnsafeAccessorKind.Method)]
-        public static extern void ExecuteFromThreadPool(Task task, Thread thread);
+        public static extern void ExecuteDirectly(Task task, Thread thread);
 
         [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "t_currentTask")]
         public static extern ref Task? CurrentTask(Task? owner);
@@ -312,16 +297,12 @@ public static partial class DotNetInternals
     [AttributeUsage(AttributeTargets.Field)]
     private sealed class MemberOfAttribute(string type, string assembly = RuntimeMember.CoreLibrary) : Attribute
     {
-        public int Since { get; init; }
-
-        public int Until { get; init; } = int.MaxValue;
-
         public bool IsUnixOnly { get; init; }
 
         public bool IsWindowsOnly { get; init; }
 
         /// <summary>Two rows for members with the same name differ in their trailing spaces.</summary>
         public RuntimeMember Named(string row) =>
-            new(type, row.TrimEnd(), assembly) { Versions = (Since, Until), IsUnixOnly = IsUnixOnly, IsWindowsOnly = IsWindowsOnly };
+            new(type, row.TrimEnd(), assembly) { IsUnixOnly = IsUnixOnly, IsWindowsOnly = IsWindowsOnly };
     }
 }

@@ -15,19 +15,15 @@ public sealed record RuntimeMember(string Type, string Name, string Assembly = R
 
     private static readonly ConcurrentDictionary<RuntimeMember, MemberInfo> Found = [];
 
-    /// <summary>The first and the last major version of .NET that have it.</summary>
-    public (int Since, int Until) Versions { get; init; } = (0, int.MaxValue);
-
     /// <summary>Whether the .NET of Windows lacks it.</summary>
     public bool IsUnixOnly { get; init; }
 
     /// <summary>Whether the lab uses it only on Windows.</summary>
     public bool IsWindowsOnly { get; init; }
 
-    public bool IsExpectedHere => IsExpectedIn(Environment.Version, isUnix: !OperatingSystem.IsWindows());
+    public bool IsExpectedHere => IsExpectedOn(isUnix: !OperatingSystem.IsWindows());
 
-    public bool IsExpectedIn(Version runtime, bool isUnix) =>
-        Versions.Since <= runtime.Major && runtime.Major <= Versions.Until && (isUnix ? !IsWindowsOnly : !IsUnixOnly);
+    public bool IsExpectedOn(bool isUnix) => isUnix ? !IsWindowsOnly : !IsUnixOnly;
 
     /// <exception cref="CannotSimulate">The running .NET lacks it.</exception>
     public MemberInfo Require() => Found.GetOrAdd(this, member => member.Find());

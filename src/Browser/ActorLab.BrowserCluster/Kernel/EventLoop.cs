@@ -253,7 +253,7 @@ public sealed class EventLoop
                 action();
                 break;
             case Task task:
-                ExecuteFromThreadPool(task, Thread.CurrentThread);
+                ExecuteDirectly(task, Thread.CurrentThread);
                 break;
             default:
                 ((IThreadPoolWorkItem)work.Item).Execute();

@@ -57,7 +57,7 @@ internal static class SpecProject
         files[$"{Name}.csproj"] = $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <OutputType>Exe</OutputType>
                 <AssemblyName>{description?.Name ?? "Specs"}</AssemblyName>
                 <RootNamespace>Specs</RootNamespace>
@@ -85,7 +85,7 @@ internal static class SpecProject
             files[name] = reader.ReadToEnd();
         }
 
-        (string Name, string Version)[] ofStores = [("Akka.Persistence.Sql", "1.5.73"), ("Microsoft.Data.Sqlite", "10.0.15")];
+        (string Name, string Version)[] ofStores = [("Akka.Persistence.Sql", "1.5.73"), ("Microsoft.Data.Sqlite", "11.0.1")];
         var hasStores = program.Uses("Akka.Persistence") || program.Uses("Akka.Cluster.Sharding") || program.Uses("Akka.Cluster.Hosting");
         return (hasStores ? ofStores : []).Prepend((Name: "Mono.Cecil", Version: "0.11.6"))
             .Select(package => $"""<PackageReference Include="{package.Name}" Version="{package.Version}" />""");
@@ -110,7 +110,7 @@ internal static class SpecProject
         return $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <OutputType>Exe</OutputType>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <Nullable>enable</Nullable>

@@ -17,8 +17,8 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
 
     private static readonly string[] UsualSymbols =
     [
-        "DEBUG", "TRACE", "NET", "NET10_0", "NETCOREAPP", "NETCOREAPP3_1_OR_GREATER",
-        .. Enumerable.Range(5, 6).Select(version => $"NET{version}_0_OR_GREATER"),
+        "DEBUG", "TRACE", "NET", "NET11_0", "NETCOREAPP", "NETCOREAPP3_1_OR_GREATER",
+        .. Enumerable.Range(5, 7).Select(version => $"NET{version}_0_OR_GREATER"),
     ];
 
     /// <summary>By the name of the project. A compilation keeps what it has bound, so it is reused while its inputs stay.</summary>

@@ -9,11 +9,19 @@ public static class ProgramLibraries
     [
         .. new[]
         {
-            "Configuration", "Configuration.Abstractions", "Configuration.Binder", "Configuration.CommandLine",
-            "Configuration.EnvironmentVariables", "Configuration.FileExtensions", "Configuration.Json", "DependencyInjection",
-            "DependencyInjection.Abstractions", "Diagnostics.Abstractions", "FileProviders.Abstractions", "Hosting", "Hosting.Abstractions",
-            "Logging", "Logging.Abstractions", "Logging.Configuration", "Logging.Console", "Options", "Options.ConfigurationExtensions",
-            "Primitives",
+            "Configuration", "Configuration.Binder", "Configuration.CommandLine", "Configuration.EnvironmentVariables",
+            "Configuration.FileExtensions", "Configuration.Json", "DependencyInjection", "Hosting", "Logging", "Logging.Configuration",
+            "Logging.Console", "Options.ConfigurationExtensions",
+        }.Select(name => Extensions + name),
+    ];
+
+    /// <summary>These are a part of .NET itself.</summary>
+    private static readonly string[] HostAbstractions =
+    [
+        .. new[]
+        {
+            "Configuration.Abstractions", "DependencyInjection.Abstractions", "Diagnostics.Abstractions", "FileProviders.Abstractions",
+            "Hosting.Abstractions", "Logging.Abstractions", "Options", "Primitives",
         }.Select(name => Extensions + name),
     ];
 
@@ -61,6 +69,7 @@ public static class ProgramLibraries
             "System.Memory", "System.Private.Uri", "System.Threading",
         ]),
         (["System.Text.Json", "ActorLab.Agent"], ["System.Text.Json"]),
+        (["Microsoft.Extensions", "Hosting"], HostAbstractions),
         (["Regex"], ["System.Text.RegularExpressions"]),
         (["Channel"], ["System.Threading.Channels"]),
         (["Http"], ["System.Net.Http", "System.Net.Http.Json", "System.Net.Primitives"]),

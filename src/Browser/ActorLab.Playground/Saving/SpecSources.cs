@@ -46,7 +46,7 @@ internal static class SpecSources
             <Project Sdk="Microsoft.NET.Sdk">
               <!-- Your copy of the lab's code. Under this file's name, it sees the same internal types as the original. -->
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <Nullable>annotations</Nullable>
                 <ManagePackageVersionsCentrally>false</ManagePackageVersionsCentrally>

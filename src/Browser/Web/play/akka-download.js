@@ -45,7 +45,7 @@ export function downloadWork(work, name, hocon) {
     ? "Your Settings are in bank.hocon. As in a link, it has only these keys that take effect here, with secrets masked:"
     : "Your Settings are not in these files. To keep them, give them to the program with AddHocon, or in its own HOCON:";
   download(`${name}.zip`, zipOf(files));
-  openSheet("Run it on your machine", make("p", {}, `Unpack ${name}.zip. With the .NET 10 SDK, run in its folder:`),
+  openSheet("Run it on your machine", make("p", {}, `Unpack ${name}.zip. With the .NET 11 SDK, run in its folder:`),
     make("pre", {}, commands.map(([command, what]) => what ? `${command.padEnd(width)}   # ${what}` : command).join("\n")),
     advice && make("p", {}, advice), hocon ? [make("p", { class: "warn" }, ofSettings), make("pre", {}, hocon)] : undefined);
 }

@@ -49,6 +49,8 @@ async function startEngine(files, page) {
     const source = new TextDecoder().decode(files.get(name)).replaceAll("import.meta.url", NOWHERE);
     return import(URL.createObjectURL(new Blob([source], { type: "text/javascript" })));
   };
+  // .NET refuses to load without crypto.subtle, which a sandbox lacks. It needs it only for a cache that is not in use here.
+  if (!crypto.subtle) Object.defineProperty(crypto, "subtle", { value: {} });
   const [loader, runtime, native] = await Promise.all(["dotnet.js", "dotnet.runtime.js", "dotnet.native.js"].map(load));
   const wasm = new Response(files.get("dotnet.native.wasm"), { headers: { "Content-Type": "application/wasm" } });
   const assemblies = [...files].filter(([name]) => name.endsWith(".dll")).map(([name, buffer]) => ({ name, virtualPath: name, buffer }));

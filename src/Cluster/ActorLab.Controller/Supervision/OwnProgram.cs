@@ -55,7 +55,7 @@ public static class OwnProgram
         return File.Exists(beside) ? (beside, []) : (DotnetHost(), [library]);
     }
 
-    /// <summary>The folder of <c>dotnet</c>, three above <c>shared/Microsoft.NETCore.App/10.0.0/</c>.</summary>
+    /// <summary>The folder of <c>dotnet</c>, three above <c>shared/Microsoft.NETCore.App/11.0.0/</c>.</summary>
     private static string DotnetRoot() =>
         Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", ".."));
 

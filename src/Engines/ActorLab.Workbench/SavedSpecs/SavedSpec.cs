@@ -51,7 +51,7 @@ public sealed record SavedSpec(string Name, string Text, List<string> LeftOut, X
         files[$"{Name}.csproj"] = $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <OutputType>Exe</OutputType>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <Nullable>annotations</Nullable>

@@ -17,9 +17,9 @@ public sealed record XunitVersion(string Number, string Kit, string Package, str
     public string[] PackageReferences =>
     [
         $"""<PackageReference Include="{Kit}" Version="{typeof(XunitVersion).Assembly.GetName().Version!.ToString(3)}" />""",
-        """<PackageReference Include="Microsoft.NET.Test.Sdk" Version="18.11.0" />""",
+        """<PackageReference Include="Microsoft.NET.Test.Sdk" Version="18.13.0" />""",
         $"""<PackageReference Include="{Package}" Version="{PackageVersion}" />""",
-        """<PackageReference Include="xunit.runner.visualstudio" Version="3.1.5" />""",
+        """<PackageReference Include="xunit.runner.visualstudio" Version="4.0.2" />""",
     ];
 
     /// <param name="number">Null for the default, which is 2.</param>

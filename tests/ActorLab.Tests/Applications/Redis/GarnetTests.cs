@@ -41,7 +41,7 @@ public sealed class GarnetTests
             await File.WriteAllTextAsync($"{cache}/Directory.Build.props", RedisProgram.RestoreSettingsOf($"{repository}/tests/a.cs#Shop"));
             await File.WriteAllTextAsync($"{cache}/Redis.csproj", """
                 <Project Sdk="Microsoft.NET.Sdk">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><RestorePackagesPath>empty</RestorePackagesPath></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><RestorePackagesPath>empty</RestorePackagesPath></PropertyGroup>
                   <ItemGroup><PackageReference Include="Microsoft.Garnet" Version="2.2.13" /></ItemGroup>
                 </Project>
                 """);

@@ -18,7 +18,7 @@ internal static class SdkRoslyn
     {
         if (!IsFound.Value)
         {
-            throw new BadInput("Reading an AppHost needs the .NET SDK, version 10 or later, beside the runtime that runs the lab.");
+            throw new BadInput("Reading an AppHost needs the .NET SDK, version 11 or later, beside the runtime that runs the lab.");
         }
     }
 
