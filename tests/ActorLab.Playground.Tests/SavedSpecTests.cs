@@ -34,7 +34,7 @@ public sealed class SavedSpecTests
 
     [Theory]
     [InlineData(null, "ActorLab.Testing", "xunit")]
-    [InlineData("3", "ActorLab.Testing.Xunit3", "xunit.v3")]
+    [InlineData("3", "ActorLab.Testing.Xunit3", "xunit.v3.mtp-off")]
     public void A_spec_is_saved_for_either_xunit(string? version, string kit, string xunit)
     {
         var saved = Do(Page.Watch("raft", Alone), "raft put colour blue").Ask("spec", ("xunit", version));

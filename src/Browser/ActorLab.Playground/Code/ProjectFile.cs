@@ -44,7 +44,8 @@ public sealed class ProjectFile
         _elements = [.. shared.OfType<string>().Append(path).SelectMany(file => WithImports(file, depth: 0))];
     }
 
-    public bool IsTest => Items("PackageReference").Any(package => package.Name is "Microsoft.NET.Test.Sdk" or "xunit" or "xunit.v3");
+    public bool IsTest =>
+        Items("PackageReference").Any(package => package.Name is "Microsoft.NET.Test.Sdk" or "xunit" or "xunit.v3" or "xunit.v3.mtp-off");
 
     /// <summary>Empty for a project in the form that .NET Framework had.</summary>
     private string Sdk => _elements.FindLast(item => item.Element.Parent is null).Element.Attribute("Sdk")?.Value ?? "";

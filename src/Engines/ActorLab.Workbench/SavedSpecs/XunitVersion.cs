@@ -11,7 +11,9 @@ namespace ActorLab.Workbench;
 public sealed record XunitVersion(string Number, string Kit, string Package, string PackageVersion, string[] Namespaces)
 {
     public static readonly XunitVersion Two = new("2", "ActorLab.Testing", "xunit", "2.9.3", ["Xunit", "Xunit.Abstractions"]);
-    public static readonly XunitVersion Three = new("3", "ActorLab.Testing.Xunit3", "xunit.v3", "3.2.2", ["Xunit"]);
+
+    /// <summary>With the package <c>xunit.v3</c>, <c>dotnet test</c> runs only after an entry in <c>global.json</c>.</summary>
+    public static readonly XunitVersion Three = new("3", "ActorLab.Testing.Xunit3", "xunit.v3.mtp-off", "4.0.3", ["Xunit"]);
 
     /// <summary>The items of a test project, a line each.</summary>
     public string[] PackageReferences =>
