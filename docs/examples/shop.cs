@@ -1,6 +1,5 @@
 #:project Shop/Shop.csproj
 // lab test --app docs/examples/shop.cs
-using System.Net.Http.Json;
 using ActorLab.Agent;
 using Akka.Actor;
 using Shop;

@@ -30,7 +30,7 @@ public sealed class LessonVerdictTests
         var host = HostOf(scenario => scenario with { Assumption = new Assumption("Nobody dies.", AreAllUp) });
         await Run(host, "node kill n2");
 
-        AssertFails("Fine is not judged.", await Run(host, "live verdict quorum"));
+        AssertFails("Fine is not checked.", await Run(host, "live verdict quorum"));
         Assert.Equal(new Output.Exit(ExitCode.Success), (await Run(host, "quorum put colour blue --node n1"))[^1]);
     }
 

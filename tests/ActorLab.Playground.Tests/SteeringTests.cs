@@ -112,7 +112,7 @@ public sealed class SteeringTests
         var checker = CheckerSetup.Of(Page.Algorithms, new Setup("primary-backup", true, new() { ["writes"] = 0, ["reads"] = 0 }));
         var answer = new Question(checker, [], _ => { }).CanItBreak();
         Assert.Null(answer.Holds);
-        Assert.EndsWith("was not judged: no state has any answer that follows a write.", answer.Sentence, StringComparison.Ordinal);
+        Assert.EndsWith("was not checked: no state has any answer that follows a write.", answer.Sentence, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -64,7 +64,7 @@ internal static class DecideCommand
         {
             true => Cell.Good($"{property} holds"),
             false => Cell.Bad($"{property} is broken"),
-            null => Cell.Warn($"{property} is not judged"),
+            null => Cell.Warn($"{property} is not checked"),
         };
     }
 

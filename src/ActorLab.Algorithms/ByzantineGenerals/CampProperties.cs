@@ -81,7 +81,7 @@ public static class CampProperties
     private static Coverage Covering(string noun, Func<Battles, long> count) => new(noun, world => count(world.Observed(Fought)))
     {
         LeftOut = world => world.Observed(Fought).Disturbed is > 0 and var disturbed
-            ? $"Not judged: {Counted.Of(disturbed, "battle")} with late or lost messages."
+            ? $"Not checked: {Counted.Of(disturbed, "battle")} with late or lost messages."
             : null,
     };
 

@@ -8,7 +8,7 @@ internal static class GeneralsLive
     public static LiveForm Form { get; } = new()
     {
         Legend = "The orders that each general heard in the last battle, each with the generals who passed it on. "
-            + "Too many traitors can break IC1 and IC2. A battle with lost messages is not judged.",
+            + "Too many traitors can break IC1 and IC2. A battle with lost messages is not checked.",
         Rows = state => LastOf(state) is { } battle ? [OrdersOf(battle, (CampState)state)] : [],
         Caption = state => LastOf(state) is { } battle ? PartIn(battle) : null,
         IsTraitor = state => LastOf(state) is { General: not GeneralState.Loyal },

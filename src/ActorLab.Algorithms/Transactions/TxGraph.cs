@@ -10,7 +10,7 @@ namespace ActorLab.Algorithms.Transactions;
 /// </summary>
 internal sealed record TxGraph
 {
-    /// <summary>Older commits are forgotten. A transaction whose cycle might pass through one of them counts as not judged.</summary>
+    /// <summary>Older commits are forgotten. A transaction whose cycle might pass through one of them counts as not checked.</summary>
     public const int MaxRecent = 1_000;
 
     /// <summary>What each open transaction has read.</summary>

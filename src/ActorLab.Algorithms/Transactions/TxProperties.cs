@@ -115,7 +115,7 @@ public static class TxProperties
             (graph.TooOld, $"whose reads go back more than {Counted.Of(TxGraph.MaxRecent, "commit")}"),
         ];
         var texts = parts.Where(part => part.Count > 0).Select(part => $"{Counted.Of(part.Count, "transaction")} {part.Why}").ToList();
-        return texts.Count == 0 ? null : $"Not judged: {string.Join("; ", texts)}.";
+        return texts.Count == 0 ? null : $"Not checked: {string.Join("; ", texts)}.";
     }
 
     private static Txn? TxnOf(HistoryOperation operation)

@@ -63,7 +63,7 @@ internal sealed class DescribeView(IRenderer renderer)
         Rows("checked", draft.HasCluster || operations > 0 ? judged : ["nothing yet: a run is undecided until you add an operation"]);
         string[] unseen = failures == 0 ? []
             : [$"what failed above and is left out ({Counted.Of(failures, "request")}): no run sends that, so all runs may hold"];
-        Rows("not judged",
+        Rows("not checked",
         [
             .. unseen,
             operations == 0 ? "anything that clients see, because no route or message became an operation" : "what the answers say",

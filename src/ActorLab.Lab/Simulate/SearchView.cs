@@ -140,7 +140,7 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
         }
         else if (records[0].Judges.Any(judge => judge.Name == DeploymentWatch.Name))
         {
-            _tests.Row("warning", "The limits for deployments were not judged, because none ran without another fault.");
+            _tests.Row("warning", "The limits for deployments were not checked, because none ran without another fault.");
         }
     }
 

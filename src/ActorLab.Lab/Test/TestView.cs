@@ -67,7 +67,7 @@ internal sealed class TestView(IRenderer renderer, bool isTerminal) : ITestView
         Row("faults", FaultsOf(record));
         if (record.Program is null || record.Recovery.Count > 0)
         {
-            Row("recovery", record.Recovery.Count == 0 ? "not judged, because the run ended early"
+            Row("recovery", record.Recovery.Count == 0 ? "not checked, because the run ended early"
                 : string.Join(", ", record.Recovery.Select(node => node.Value is { } seconds ? $"{node.Key} {seconds:0.0} s" : $"{node.Key} not in time")));
         }
 

@@ -12,7 +12,7 @@ public sealed record Verdict(Property Property, VerdictKind Kind, Story? Story, 
     /// <summary>Whether a goal that was never reached may lie beyond a bound of the search, or need events that the setting lacks.</summary>
     public bool IsInconclusive { get; init; }
 
-    /// <summary>Whether the property was not judged only because nothing happened that tests it.</summary>
+    /// <summary>Whether the property was not checked only because nothing happened that tests it.</summary>
     public bool IsUntested { get; init; }
 
     /// <summary>What it counts as in the whole. A complete search that misses a goal has proved it unreachable, unless a bound cut it off.</summary>

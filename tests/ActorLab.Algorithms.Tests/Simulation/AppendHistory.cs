@@ -27,7 +27,7 @@ internal static class AppendHistory
         return result.Culprit is { Broken: { } broken } culprit
                 ? $"{whole.Operations[broken.Operation]} of {culprit.Object} cannot be placed in any order; what was before it leaves {broken.State}"
                     + Repeated(last.FindOr(culprit.Object!, ""))
-            : result.Verdict != VerdictKind.Holds ? $"the history was not judged: {result.Reason}"
+            : result.Verdict != VerdictKind.Holds ? $"the history was not checked: {result.Reason}"
             : history.Operations.Where(operation => operation is { Command: KvCommand.Get { MaybeStale: true }, Outcome: Outcome.Ok })
                 .Select(read => FaultOfStale(read, last)).FirstOrDefault(fault => fault is not null);
     }

@@ -37,7 +37,7 @@ public sealed class BankSpecs
         await using var lab = await LabProcess.Start(
             "--run", "akka", "--nodes", "1", "--settings", "akka.cluster.singleton-proxy.singleton-name=other",
             "akka.cluster.split-brain-resolver.stable-after=5s");
-        await lab.Shows("live verdict", "(?s)Whole Cluster +holds.*Recovery +not judged +The last .* got no answer");
+        await lab.Shows("live verdict", "(?s)Whole Cluster +holds.*Recovery +not checked +The last .* got no answer");
         await lab.Shows("live verdict", "Recovery +broken");
     }
 

@@ -93,13 +93,13 @@ public sealed class LivePageSpecs
         await second.Shows("page-notice", "already used");
         await lab.Pbm("live close");
         await page.Shows("page-notice", "live link");
-        await page.Shows("run-verdict.undecided", "Not judged since");
+        await page.Shows("run-verdict.undecided", "Not checked since");
 
         await second.EvaluateAsync("link => { location.href = link; }", await lab.NewLink());
         await second.Shows("run-verdict.holds");
         await lab.End();
         await second.Shows("page-notice", "The lab has ended");
-        await second.Shows("run-verdict.undecided", "Not judged since");
+        await second.Shows("run-verdict.undecided", "Not checked since");
         Assert.Empty(Directory.GetFiles(lab.Folder, "*.turns", SearchOption.AllDirectories));
         Assert.Empty(browser.Errors);
     }

@@ -74,7 +74,7 @@ public sealed class ReleasedPlaygroundSpecs
             foreach (var (part, lines) in link["shows"]!.AsObject().Where(pair => pair.Key is not ("scenario" or "waits")))
             {
                 // Requests go unanswered at that moment, so Recovery is in doubt too.
-                var expected = $"{lines}".Replace("? Whole Cluster: not judged", "? Not judged", StringComparison.Ordinal);
+                var expected = $"{lines}".Replace("? Whole Cluster: not judged", "? Not checked", StringComparison.Ordinal);
                 await ShowsLines(page, part == "verdict" ? "run-verdict" : $".{part}", expected);
             }
 

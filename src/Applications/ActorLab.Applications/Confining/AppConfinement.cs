@@ -59,6 +59,7 @@ internal sealed class AppConfinement(Action<AgentEvent> refused) : IDisposable
         {
             SetUnlessGiven("TMPDIR", Temporary);
             SetUnlessGiven("LOCALAPPDATA", folder);
+            SetUnlessGiven("XDG_RUNTIME_DIR", Temporary); // for the user's named mutexes
         }
 
         if (ConfinedStart.IsPossible)

@@ -7,7 +7,7 @@ namespace ActorLab.Applications;
 /// <summary>Decides the calls of one real process and its descendants. It is used by one thread.</summary>
 internal sealed class ProcessWarden
 {
-    /// <summary>.NET keeps its named mutexes in folders whose paths begin like this, whatever the temporary folder is.</summary>
+    /// <summary>.NET keeps the mutexes of all users in folders whose paths begin like this, whatever the temporary folder is.</summary>
     private const string Mutexes = "/tmp/.dotnet";
 
     private static readonly string[] Harmless =

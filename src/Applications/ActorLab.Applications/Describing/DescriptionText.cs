@@ -30,7 +30,6 @@ public sealed class DescriptionText(Draft draft, Survey survey, string file)
         return $$"""
             {{string.Join('\n', projects.Distinct().Select(project => $"#:project {project}"))}}
             {{Comment(command)}}
-            using System.Net.Http.Json;
             using ActorLab.Agent;
 
             public sealed class {{name}} : ClusterApp

@@ -1,6 +1,6 @@
 namespace ActorLab.Inspection;
 
-/// <summary>A user's request. Unless it has a key, it is counted but not judged.</summary>
+/// <summary>A user's request. Unless it has a key, it is counted but not checked.</summary>
 /// <param name="Node">Where it is sent.</param>
 /// <param name="Text">For people, such as <c>add account-3 5</c>.</param>
 public sealed record WatchedRequest(string Node, string Text)

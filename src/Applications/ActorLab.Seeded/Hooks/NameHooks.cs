@@ -32,6 +32,14 @@ internal static class NameHooks
         return found.Length > 0 ? SocketError.Success : SocketError.HostNotFound;
     }
 
+    /// <summary>.NET would not look up a name that ends in <c>.invalid</c>, but such names stand for hosts that the lab replaces.</summary>
+    [Hook(DotNetInternals.RefuseInvalidName)]
+    public static bool RefuseInvalidName(string name, out SocketException? error)
+    {
+        error = null;
+        return false;
+    }
+
     [Hook(DotNetInternals.LookUpAddress)]
     public static string? LookUpAddress(IPAddress address, out SocketError error, out int code)
     {

@@ -176,7 +176,7 @@ public sealed class ProgramContext : AssemblyLoadContext, IUsersAssemblies
             [ProgramAssemblies.KnownAssemblies] =
                 string.Join(Path.PathSeparator, assemblies.OrderBy(Path.GetFileName, StringComparer.Ordinal)),
             [DependencyFiles] = string.Join(';', ofFrameworks.Prepend(Path.ChangeExtension(_assemblies.Library, ".deps.json"))),
-            [ProgramAssemblies.NativeFolders] = string.Concat(nativeFolders.Select(one => one + Path.PathSeparator)),
+            [ProgramAssemblies.NativeFolders] = string.Join(Path.PathSeparator, nativeFolders),
         };
     }
 }

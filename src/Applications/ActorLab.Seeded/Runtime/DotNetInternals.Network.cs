@@ -153,6 +153,9 @@ public static partial class DotNetInternals
     public const string LookUpAddress = "TryGetNameInfo(IPAddress,SocketError&,Int32&)";
 
     [MemberOf("System.Net.Dns", Names)]
+    public const string RefuseInvalidName = "TryHandleRfc6761InvalidDomain(String,SocketException&)";
+
+    [MemberOf("System.Net.Dns", Names)]
     public const string LookUpAsync = "GetHostEntryOrAddressesCoreAsync(String,Boolean,Boolean,Boolean,AddressFamily,CancellationToken)";
 
     [MemberOf("System.Net.CertificateValidationPal", "System.Net.Security")]

@@ -47,7 +47,9 @@ public static class Holders
     /// <summary>Runs a program as far as <c>Lab.Run</c>.</summary>
     public static Seq<Algorithm> Own(Assembly program)
     {
-        program.EntryPoint!.Invoke(null, program.EntryPoint.GetParameters().Length == 0 ? null : [Array.Empty<string>()]);
+        var main = MainOf(program);
+        var result = main.Invoke(null, main.GetParameters().Length == 0 ? null : [Array.Empty<string>()]);
+        (result as Task)?.GetAwaiter().GetResult();
         var given = (Seq<Algorithm>)program.GetType("ActorLab.Lab.Lab")!.GetProperty("Given")!.GetValue(null)!;
         return given.Any(algorithm => !algorithm.Families.IsEmpty || !algorithm.Models.IsEmpty)
             ? given
@@ -59,4 +61,18 @@ public static class Holders
         && method.ReturnType == typeof(RoleBinding)
             ? method.CreateDelegate<Func<Address, Seq<Address>, RoleBinding>>()
             : throw new BadInput("The solution needs a class Solution with the method RoleAt, as its skeleton has.");
+
+    /// <summary>The entry point of an async <c>Main</c> hands its task to a host that the browser's .NET does not have.</summary>
+    private static MethodInfo MainOf(Assembly program)
+    {
+        var entry = program.EntryPoint!;
+        if (entry.Name != "<Main>")
+        {
+            return entry;
+        }
+
+        Type[] parameters = [.. entry.GetParameters().Select(parameter => parameter.ParameterType)];
+        var type = entry.DeclaringType!;
+        return type.GetMethod("<Main>$", Static, parameters) ?? type.GetMethod("Main", Static, parameters)!;
+    }
 }

@@ -77,7 +77,8 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
 
     /// <summary>Nearly every project imports <c>System.Net.Http</c>, and few need its library to be opened.</summary>
     private static IEnumerable<string> UsingsOf(ProgramProject project, Dictionary<string, string> files) => project.Usings
-        .Where(name => name != "System.Net.Http" || project.Sources.Any(path => files[path].Contains("Http", StringComparison.Ordinal)));
+        .Where(name => name is not ("System.Net.Http" or "System.Net.Http.Json")
+            || project.Sources.Any(path => files[path].Contains("Http", StringComparison.Ordinal)));
 
     private List<(ProgramProject Project, CSharpCompilation Compilation)> CompilationsOf(
         Dictionary<string, string> files, bool hasAllLibraries)

@@ -45,7 +45,7 @@ public static class ModelWords
 
         foreach (var standing in scene.Standings.Value.Where(standing => standing.Holds != false))
         {
-            output.Line($"{standing.Name} {(standing.Holds == true ? "holds" : "is not judged")}", Tone.Dim);
+            output.Line($"{standing.Name} {(standing.Holds == true ? "holds" : "is not checked")}", Tone.Dim);
         }
 
         ShowViolations(run, output);

@@ -116,7 +116,7 @@ internal sealed class Question(CheckerSetup checker, IReadOnlyList<string> moves
             return null;
         }
 
-        var gaps = string.Join(" ", unjudged.Select(verdict => $"{verdict.Property.Name} was not judged: " + (verdict.IsUntested
+        var gaps = string.Join(" ", unjudged.Select(verdict => $"{verdict.Property.Name} was not checked: " + (verdict.IsUntested
             ? $"no state has any {verdict.Property.TestedBy!.Noun}."
             : "no fair run within the bounds gets anything done.")));
         return result.Passed

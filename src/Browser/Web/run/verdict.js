@@ -15,13 +15,13 @@ function headlineOf([first, ...others], time) {
     case "broken": return count === 1 ? first.headline ?? `${first.name} is broken` : `${count} properties are broken`;
     case "undecided": return `${count === 1 ? `${first.name}: not` : "Not"} judged${time && ` since ${time}`}`;
     case "holds": return `Nothing has broken: ${count === 1 ? "1 property holds" : `${count} properties hold`}`;
-    default: return "Not judged";
+    default: return "Not checked";
   }
 }
 
 /** @param {Verdict} verdict */
 const entryOf = ({ name, verdict, claim, sentence }) => make("li", { class: verdict },
-  make("b", {}, `${SIGNS[verdict]} ${name}`, (verdict === "unchecked" || verdict === "undecided") && ": not judged"),
+  make("b", {}, `${SIGNS[verdict]} ${name}`, (verdict === "unchecked" || verdict === "undecided") && ": not checked"),
   make("p", {}, claim), make("p", { class: "hint" }, sentence));
 
 export class RunVerdict extends HTMLElement {

@@ -8,7 +8,7 @@ namespace ActorLab.Controller;
 public static class TestWords
 {
     public static Cell WordOf(VerdictKind verdict) =>
-        verdict == VerdictKind.NotJudged ? Cell.Dim("not judged") : new Cell(verdict.ToWord(), verdict.ToTone());
+        verdict == VerdictKind.NotJudged ? Cell.Dim("not checked") : new Cell(verdict.ToWord(), verdict.ToTone());
 
     public static string OperationsOf(TestRecord record) => record.Operations switch
     {

@@ -54,7 +54,7 @@ internal sealed class LoadStretch
         }
     }
 
-    /// <summary>From now on others may write, so answers that are still to come are not judged.</summary>
+    /// <summary>From now on others may write, so answers that are still to come are not checked.</summary>
     public void Close() => _atClose = Clients.ToHistory();
 
     /// <summary>What can be judged while the load goes on. Reads that were final once are not any more.</summary>

@@ -251,7 +251,7 @@ public sealed class ProgramLoad : IAsyncDisposable
         return [.. findings.Select(finding => finding.Name)];
     }
 
-    /// <summary>Says of some claims why they are not judged.</summary>
+    /// <summary>Says of some claims why they are not checked.</summary>
     private void Amend(Func<RunFinding, bool> which, string why)
     {
         lock (_lock)

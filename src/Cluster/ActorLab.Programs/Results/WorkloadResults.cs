@@ -4,7 +4,7 @@ using ActorLab.Workbench;
 
 namespace ActorLab.Programs;
 
-/// <summary>What <c>results.edn</c> has under <c>:workload</c>. It is read off the verdict, not judged again.</summary>
+/// <summary>What <c>results.edn</c> has under <c>:workload</c>. It is read off the verdict, not checked again.</summary>
 internal static class WorkloadResults
 {
     /// <summary>The results are printed, and a list of every stale element would bury the rest. The counts are complete.</summary>

@@ -70,7 +70,7 @@ internal static class ProgramJudges
         var name = ProgramWorkload.Beyond(claim.Name);
         if (earlier.Find(one => one.Verdict == VerdictKind.Violated) is { } broken)
         {
-            return new(name, Basis.Clients, VerdictKind.NotJudged, $"Not judged, because {broken.Name} is broken.");
+            return new(name, Basis.Clients, VerdictKind.NotJudged, $"Not checked, because {broken.Name} is broken.");
         }
 
         var finding = Judge(claim with { Name = name }, history, stopped);

@@ -140,7 +140,7 @@ public static class Conformance
         var missing = scenario.Nodes.Where(node => recordings.All(recording => recording.Node != node)).ToList();
         if (missing.Count > 0)
         {
-            yield return $"There is no recording of {string.Join(", ", missing)}: properties, which look at the whole state, are not judged.";
+            yield return $"There is no recording of {string.Join(", ", missing)}: properties, which look at the whole state, are not checked.";
         }
 
         foreach (var recording in recordings.Where(recording => recording.IsFull))
@@ -162,7 +162,7 @@ public static class Conformance
         var late = replays.Where(pair => pair.Replay.BeganLate).Select(pair => pair.Address).ToList();
         if (late.Count > 0)
         {
-            yield return $"The recording began when {string.Join(", ", late)} had run before: what came earlier is not judged.";
+            yield return $"The recording began when {string.Join(", ", late)} had run before: what came earlier is not checked.";
         }
 
         if (merge.FromNowhere > 0)

@@ -61,7 +61,7 @@ public sealed class FollowedRun
     /// <summary>When the property became false, and why; null if it never was.</summary>
     public Since? BreachOf(Property.Always property) => _breaches.GetValueOrDefault(property);
 
-    /// <summary>Why the property was not judged up to the last entry; null if it was.</summary>
+    /// <summary>Why the property was not checked up to the last entry; null if it was.</summary>
     public Since? DoubtOf(Property.Always property) =>
         _doubts.GetValueOrDefault(property) ?? Gap
         ?? (_roles.FirstOrDefault(role => !role.HasBooted) is { } absent ? new Since(0, $"{absent.Address} has not started yet.") : null)
@@ -231,7 +231,7 @@ public sealed class FollowedRun
         }
     }
 
-    /// <summary>What is not broken yet is not judged from here on.</summary>
+    /// <summary>What is not broken yet is not checked from here on.</summary>
     private void GiveUp(Since why)
     {
         foreach (var property in _judge.Open)

@@ -16,7 +16,7 @@ public sealed class HistoryWatch(Property.OfHistory property, Func<HistoryOperat
     /// <summary>After a search it rests this many times as long, so that a hard history cannot take a whole core.</summary>
     private const int Rest = 5;
 
-    /// <summary>A history that is not judged only grows, so after this many searches in a row without a result it is left alone.</summary>
+    /// <summary>A history that is not checked only grows, so after this many searches in a row without a result it is left alone.</summary>
     private const int MaxFailures = 3;
 
     /// <summary>A client that dies answers nothing. After this long, the outcome of its operation is unknown for good.</summary>

@@ -33,7 +33,7 @@ public sealed partial class CheckRun
         if (_space.Properties.Where(property => property is Property.OfRuns).Select(property => property.Name).ToList() is { Count: > 0 } odds)
         {
             _remarks.Add(
-                $"Not judged: {string.Join(", ", odds)}. That is about how often something happens, and the checker knows only whether it can; "
+                $"Not checked: {string.Join(", ", odds)}. That is about how often something happens, and the checker knows only whether it can; "
                 + "the simulator checks it, over many runs.");
         }
 
@@ -68,7 +68,7 @@ public sealed partial class CheckRun
     {
         foreach (var property in verdicts.Where(verdict => verdict.IsUntested).Select(verdict => verdict.Property))
         {
-            _remarks.Add($"{property.Name} was not judged, because no state has any {property.TestedBy!.Noun}.");
+            _remarks.Add($"{property.Name} was not checked, because no state has any {property.TestedBy!.Noun}.");
         }
 
         foreach (var goal in verdicts.Where(verdict => verdict.IsInconclusive))

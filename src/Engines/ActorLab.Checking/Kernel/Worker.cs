@@ -123,7 +123,7 @@ internal sealed class Worker(StateSpace space, bool[] asked, bool symmetry, bool
         return count;
     }
 
-    /// <summary>A step that leads outside the constraint is no evidence, because the world after it is not judged.</summary>
+    /// <summary>A step that leads outside the constraint is no evidence, because the world after it is not checked.</summary>
     private void SeekEvidence(Successors successors)
     {
         for (var i = 0; i < successors.Tests.Count; i++)

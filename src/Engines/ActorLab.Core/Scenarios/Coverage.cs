@@ -2,7 +2,7 @@ namespace ActorLab.Core;
 
 /// <summary>
 /// What must have happened for a property to be tested, such as an answer. A run without any such event satisfies the property trivially,
-/// so every host reports the property as not judged.
+/// so every host reports the property as not checked.
 /// </summary>
 /// <param name="Noun">The name of one such event, such as <c>battle</c>.</param>
 /// <param name="Count">

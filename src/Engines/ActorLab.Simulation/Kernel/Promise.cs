@@ -5,12 +5,12 @@ namespace ActorLab.Simulation;
 /// <summary>
 /// A temporal formula in a run that ends with a quiet part. A run is finite, so what must come true gets the second half of
 /// the quiet part to do so: what was owed at its middle, or from before, must be paid when the time is up; what is owed only
-/// since then is not judged.
+/// since then is not checked.
 /// </summary>
 /// <remarks>
 /// eventually P: P held in some world of the run. Always eventually P: P held in some world from the middle on. Eventually
 /// always P: P held in all worlds from the middle on. P leads to Q: of every world up to the middle in which P held, that
-/// world or a later one has Q. Of several of these joined by and, each. Other forms are not judged.
+/// world or a later one has Q. Of several of these joined by and, each. Other forms are not checked.
 /// </remarks>
 internal abstract class Promise(long middle)
 {

@@ -63,7 +63,7 @@ public sealed partial class SimulationSummary
     private string? GapOf(Property property) => property switch
     {
         _ when Doubts.FirstOrDefault(doubt => doubt.Property == property.Name) is { } doubt =>
-            $"was not judged in {Counted.Of(doubt.Runs, "run")}, such as seed {doubt.Seed} ({doubt.Reason.TrimEnd('.')})",
+            $"was not checked in {Counted.Of(doubt.Runs, "run")}, such as seed {doubt.Seed} ({doubt.Reason.TrimEnd('.')})",
         Property.Sometimes => RunsThatReached(property.Name) == 0 ? "was never reached" : null,
         Property.OfRuns => Estimates.Single(estimate => estimate.Property == property).Holds is null ? "needs more runs" : null,
         { TestedBy.IsOptional: true } when HasAnyHeld && (property is Property.Always || options.Quiet > TimeSpan.Zero) => null,

@@ -210,7 +210,7 @@ internal sealed class CheckView(IRenderer renderer, bool json)
         VerdictKind.Reached => "reached",
         VerdictKind.NeverReached => "never reached",
         VerdictKind.Skipped => "not asked for",
-        VerdictKind.NotJudged => "not judged",
+        VerdictKind.NotJudged => "not checked",
         _ => "undecided",
     };
 

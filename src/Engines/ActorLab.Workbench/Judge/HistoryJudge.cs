@@ -6,7 +6,7 @@ namespace ActorLab.Workbench;
 /// <summary>Turns the <see cref="HistoryGuarantee"/> of a scenario into properties for simulator, checker and recorded runs.</summary>
 public abstract class HistoryJudge(string name, string claim)
 {
-    /// <summary>A run whose history takes longer is not judged. A few hundred operations take milliseconds.</summary>
+    /// <summary>A run whose history takes longer is not checked. A few hundred operations take milliseconds.</summary>
     protected static readonly TimeSpan TimePerRun = TimeSpan.FromSeconds(20);
 
     /// <summary>

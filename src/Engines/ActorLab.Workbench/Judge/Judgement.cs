@@ -14,7 +14,7 @@ public sealed record Judgement(FileHistory File, HistoryModel Model, Linearizabi
 
     public Seq<HistoryOperation> Operations => File.History.Operations;
 
-    /// <summary>How many objects the history has; those behind the first that is not linearizable are not judged.</summary>
+    /// <summary>How many objects the history has; those behind the first that is not linearizable are not checked.</summary>
     public int Objects { get; } = ObjectsOf(File.History, Model, Result);
 
     /// <summary>Another start of the register that gets past the violation, as a sentence; null if there is none.</summary>

@@ -27,7 +27,7 @@ public sealed class KvStoreModel : StateMachineModel<KvState, KvCommand, KvReply
         KvCommand.Append append => append.Key,
         KvCommand.Delete delete => delete.Key,
         KvCommand.CompareAndSet cas => cas.Key,
-        KvCommand.Scan { MaybeStale: true } => "", // Not judged, so no reason to judge all keys in one.
+        KvCommand.Scan { MaybeStale: true } => "", // Not checked, so no reason to judge all keys in one.
         KvCommand.Scan => null,
         KvCommand.Transact { OnlyReads: true, MaybeStale: true } => "",
         KvCommand.Transact => null,

@@ -73,11 +73,11 @@ public sealed class RecordingReplay(IRecordedScenarios scenarios)
         }
         else if (judged.Doubt is { } doubt)
         {
-            renderer.Show(new Output.Line([Cell.Warn($"{judge.Property.Name} is not judged: {doubt}")]));
+            renderer.Show(new Output.Line([Cell.Warn($"{judge.Property.Name} is not checked: {doubt}")]));
         }
         else if (judged.Judged == 0)
         {
-            renderer.Show(new Output.Line([$"{judge.Property.Name} is not judged: no operation that it is about succeeded."]));
+            renderer.Show(new Output.Line([$"{judge.Property.Name} is not checked: no operation that it is about succeeded."]));
         }
         else if (judged.Judged is { } count)
         {
@@ -244,7 +244,7 @@ public sealed class RecordingReplay(IRecordedScenarios scenarios)
         VerdictKind.Holds => Cell.Good("holds"),
         VerdictKind.Reached => Cell.Good("reached"),
         VerdictKind.NeverReached => "not reached in this run",
-        VerdictKind.Skipped => "not judged: the run ended",
-        _ => "not judged",
+        VerdictKind.Skipped => "not checked: the run ended",
+        _ => "not checked",
     };
 }

@@ -268,7 +268,7 @@ public sealed class SimulateView(IRenderer renderer, bool json)
         VerdictKind.Violated => "violated",
         VerdictKind.Reached => "reached",
         VerdictKind.NeverReached => "not reached",
-        _ => "not judged",
+        _ => "not checked",
     };
 
     public static Cell CellOf(Property property, SimulationSummary summary)
@@ -283,7 +283,7 @@ public sealed class SimulateView(IRenderer renderer, bool json)
             Property.OfRuns => EstimateText.CellOf(summary.Estimates.First(estimate => estimate.Property == property)),
             _ when broken > 0 => Cell.Bad($"violated in {Number(broken)}"),
             _ when held == 0 => CellOf(VerdictKind.NotJudged),
-            _ when held < summary.Runs => Cell.Warn($"held in {Number(held)}, not judged in {Number(summary.Runs - held)}"),
+            _ when held < summary.Runs => Cell.Warn($"held in {Number(held)}, not checked in {Number(summary.Runs - held)}"),
             _ => CellOf(VerdictKind.Holds),
         };
     }

@@ -29,7 +29,7 @@ internal static class Undecided
     /// <summary>A sentence for each of the named properties, which nothing tested. They alone do not make a run undecided.</summary>
     public static Seq<string> Untested(Seq<Property> properties, IEnumerable<string> names) =>
     [
-        .. properties.IntersectBy(names, property => property.Name).Select(property => $"{property.Name} was not judged: "
+        .. properties.IntersectBy(names, property => property.Name).Select(property => $"{property.Name} was not checked: "
             + (property.TestedBy is { } coverage ? $"there was no {coverage.Noun}." : "no operation that it is about succeeded.")),
     ];
 
@@ -48,7 +48,7 @@ internal static class Undecided
     }
 
     private static string Sentence(string property, string reason, string where = "") =>
-        $"{property} was not judged{where}: {char.ToLowerInvariant(reason[0])}{reason[1..].TrimEnd('.')}. "
+        $"{property} was not checked{where}: {char.ToLowerInvariant(reason[0])}{reason[1..].TrimEnd('.')}. "
         + (reason == Simulation.Verdict.TooShort ? "Try a longer --time." : "A shorter --time leaves less to check.");
 
     private static Seq<string> NothingTested(bool isAnyUntested, bool hasAnyHeld) =>

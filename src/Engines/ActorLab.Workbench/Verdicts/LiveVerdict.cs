@@ -8,7 +8,7 @@ namespace ActorLab.Workbench;
 /// <param name="Claim">The property's.</param>
 /// <param name="Verdict">What is known.</param>
 /// <param name="At">When it broke, or up to when it was judged, in microseconds since the Unix epoch; 0 if it never was.</param>
-/// <param name="Sentence">What was false, why it is not judged, or what it was judged on.</param>
+/// <param name="Sentence">What was false, why it is not checked, or what it was judged on.</param>
 public sealed record LiveVerdict(string Name, string Claim, VerdictKind Verdict, long At, string Sentence) : IVerdictRow
 {
     /// <summary>The property that requests are answered again after the faults, in a test and in a running lab.</summary>

@@ -37,8 +37,8 @@ public static class VerdictTable
         {
             VerdictKind.Holds => Cell.Good("holds"),
             VerdictKind.Violated => Cell.Bad($"broken{Since(verdict)}"),
-            VerdictKind.Undecided => Cell.Warn($"not judged{Since(verdict)}"),
-            _ => Cell.Dim("not judged"),
+            VerdictKind.Undecided => Cell.Warn($"not checked{Since(verdict)}"),
+            _ => Cell.Dim("not checked"),
         };
 
         string Since(IVerdictRow verdict) => verdict.At == 0 ? "" : $" since {timeOf(verdict.At)}";

@@ -5,7 +5,7 @@ using ActorLab.Core;
 
 namespace ActorLab.Tests.Live;
 
-/// <summary>Which turns of a feed count, and when a property is not judged.</summary>
+/// <summary>Which turns of a feed count, and when a property is not checked.</summary>
 public sealed class FollowedRunTests
 {
     private static readonly Address Self = Address.Parse("n1/keeper");

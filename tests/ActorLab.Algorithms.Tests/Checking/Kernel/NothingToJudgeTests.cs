@@ -63,7 +63,7 @@ public sealed class NothingToJudgeTests
         var result = ModelChecker.Check(BuiltIn.Algorithms.Family(name).With(ScenarioArguments.Read(values)));
         Assert.Equal(VerdictKind.NotJudged, result[property].Kind);
         Assert.Equal(result.Verdicts.Any(verdict => verdict.Kind == VerdictKind.Holds), result.Passed);
-        Assert.Contains($"{property} was not judged, because no state has any {noun}.", result.Remarks);
+        Assert.Contains($"{property} was not checked, because no state has any {noun}.", result.Remarks);
         Assert.DoesNotContain(result.Remarks, remark => remark.Contains("fair behaviour", StringComparison.Ordinal));
     }
 

@@ -23,7 +23,7 @@ public sealed class EvidenceTests
         Undecided("Progress was never reached", Busy with { Clients = null }, [1]);
         Undecided("no operation succeeded", Deaf with { Properties = [] }, [1]);
         Undecided("Anything was checked in no run", Busy with { Clients = null, Properties = [Anything] }, [1]);
-        Undecided("Hard was not judged in 1 run, such as seed 1 (Too long)", Busy with { Properties = [new Property.OfHistory("Hard", "", _ => new(null, "Too long."))] }, [1]);
+        Undecided("Hard was not checked in 1 run, such as seed 1 (Too long)", Busy with { Properties = [new Property.OfHistory("Hard", "", _ => new(null, "Too long."))] }, [1]);
         Undecided("Later was checked in no run", Busy with { Properties = [new Property.Temporal("Later", "", new Formula.Eventually(new Formula.Now("", _ => true)))] }, [1]);
 
         static void Undecided(string why, SimulationOptions options, long[] seeds)

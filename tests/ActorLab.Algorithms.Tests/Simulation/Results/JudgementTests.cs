@@ -190,7 +190,7 @@ public sealed class JudgementTests
 
         var many = Simulator.RunMany(scenario, options, [1, 2, 3]);
         Assert.Equal((3, 3, 0, 3), (many.RunsThatHeld("Late"), many.RunsThatHeld("Polite"), many.RunsThatHeld("Hard"), many.RunsThatHeld("Calm")));
-        Assert.Equal(["held", "held", "not judged", "held"], scenario.Properties.Select(property => SimulateView.CellOf(property, many).Text));
+        Assert.Equal(["held", "held", "not checked", "held"], scenario.Properties.Select(property => SimulateView.CellOf(property, many).Text));
     }
 
     [Fact]
@@ -202,7 +202,7 @@ public sealed class JudgementTests
             Properties = [new Property.OfHistory("Hard", "Nobody knows.", _ => new HistoryJudgement(null, Interlocked.Increment(ref judged) == 1 ? null : "It takes too long.") { Judged = 1 })],
         };
         var many = Simulator.RunMany(scenario, new SimulationOptions { VirtualTime = TimeSpan.FromMilliseconds(20) }, [1, 2, 3]);
-        Assert.Equal("held in 1, not judged in 2", SimulateView.CellOf(scenario.Properties[0], many).Text);
+        Assert.Equal("held in 1, not checked in 2", SimulateView.CellOf(scenario.Properties[0], many).Text);
     }
 
     [Fact]

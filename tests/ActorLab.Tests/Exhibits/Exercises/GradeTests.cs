@@ -82,7 +82,7 @@ public sealed class GradeTests(ITestOutputHelper output)
 
     /// <summary>Each takes two nodes for a majority. The second also has a table of three.</summary>
     [Theory]
-    [InlineData("1", "Scenario four: Not judged", "Graded on three nodes only")]
+    [InlineData("1", "Scenario four: Not checked", "Graded on three nodes only")]
     [InlineData("1 + (new int[3])[nodes.ToList().IndexOf(sender)]", "IndexOutOfRangeException", null)]
     [Trait("Tier", "Weekly")]
     public void A_solution_for_three_nodes_must_not_throw_among_more(string half, string says, string? caveat)

@@ -91,7 +91,7 @@ public sealed class EvidenceTests
 
         var isolation = judge.Verdicts.Single(verdict => verdict.Property.Name == Mutant.Isolation);
         Assert.Equal(VerdictKind.Undecided, isolation.Kind);
-        Assert.Matches(@"Not judged: \d+ transactions below read-committed", isolation.Evidence);
+        Assert.Matches(@"Not checked: \d+ transactions below read-committed", isolation.Evidence);
     }
 
     private static FollowedRun Follow(Scenario scenario, SimulationOptions options, LiveForm form)

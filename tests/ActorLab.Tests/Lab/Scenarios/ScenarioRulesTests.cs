@@ -27,7 +27,7 @@ public sealed class ScenarioRulesTests
     {
         var result = ModelChecker.Check(AlgorithmIndex.Family("crdt").With(("updates", 0)));
         Assert.Equal((VerdictKind.NotJudged, false), (result["Counters Count"].Kind, result.Passed));
-        Assert.Contains("Counters Count was not judged, because no state has any counter update.", result.Remarks);
+        Assert.Contains("Counters Count was not checked, because no state has any counter update.", result.Remarks);
         Assert.DoesNotContain(result.Remarks, remark => remark.Contains("fair behaviour", StringComparison.Ordinal));
     }
 

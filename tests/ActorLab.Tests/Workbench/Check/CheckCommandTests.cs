@@ -151,7 +151,7 @@ public sealed class CheckCommandTests
         }
     }
 
-    /// <summary>It breaks an Always, so that its temporal property is not judged.</summary>
+    /// <summary>It breaks an Always, so that its temporal property is not checked.</summary>
     [Fact]
     public void What_a_first_violation_leaves_undecided_has_a_hint()
     {

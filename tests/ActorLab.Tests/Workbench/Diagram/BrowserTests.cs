@@ -184,7 +184,7 @@ public sealed class BrowserTests(Browser browser, ITestOutputHelper output) : IC
         Assert.Empty(browser.Errors);
     }
 
-    /// <summary>How long it took is told, and not judged: others may work on this machine.</summary>
+    /// <summary>How long it took is told, and not checked: others may work on this machine.</summary>
     [BrowserFact]
     [Trait("Tier", "Weekly")]
     public async Task A_hundred_thousand_events_open_and_scroll()

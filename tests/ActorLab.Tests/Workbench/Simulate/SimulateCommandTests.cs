@@ -399,10 +399,10 @@ public sealed class SimulateCommandTests
         var options = new SimulationOptions { VirtualTime = TimeSpan.FromMilliseconds(20) };
         var (lines, code) = Simulate(null, hard);
         Assert.Equal(3, code);
-        Assert.Contains(lines, line => line.StartsWith("Hard was not judged: it takes too long. ", StringComparison.Ordinal));
+        Assert.Contains(lines, line => line.StartsWith("Hard was not checked: it takes too long. ", StringComparison.Ordinal));
         (lines, code) = Simulate(2, hard);
         Assert.Equal(3, code);
-        Assert.Contains(lines, line => line.StartsWith("Hard was not judged in 2 runs, such as seed 1: it takes too long. ", StringComparison.Ordinal));
+        Assert.Contains(lines, line => line.StartsWith("Hard was not checked in 2 runs, such as seed 1: it takes too long. ", StringComparison.Ordinal));
 
         var both = Toys.Conversation() with { Properties = [hard, new Property.OfHistory("Easy", "Never.", _ => new HistoryJudgement(new HistoryFault("It is not so.", 1)))] };
         var broken = Simulator.Run(both, options);

@@ -69,7 +69,7 @@ public sealed class StoryTests : IDisposable
         Assert.True(exit == 0, text);
         Assert.Contains("2 turns came out the same, state for state.", text, StringComparison.Ordinal);
         Assert.DoesNotContain("had run before", text, StringComparison.Ordinal);
-        Assert.Matches("Delta Within One +not judged", text); // two starts test nothing
+        Assert.Matches("Delta Within One +not checked", text); // two starts test nothing
 
         var story = new RecordingReplay(AlgorithmIndex.Recorded).StoryFrom([.. files.Select(RecordingFile.Load)], default)!;
         files = Record("another", sent: 2);
@@ -81,7 +81,7 @@ public sealed class StoryTests : IDisposable
         (exit, text, _) = await Said.By(["replay", .. files]);
         Assert.Equal(0, exit);
         Assert.Contains("This is what was recorded:", text, StringComparison.Ordinal);
-        Assert.Matches("Delta Within One +not judged", text); // two starts test nothing
+        Assert.Matches("Delta Within One +not checked", text); // two starts test nothing
         Assert.Contains("sends Ping { Value = 0 } to n2/ponger", text, StringComparison.Ordinal);
     }
 
@@ -92,7 +92,7 @@ public sealed class StoryTests : IDisposable
     {
         var file = Path.Combine(Architecture.Repository.Root, "tests", "released", "files", "recording", "n3", "raft.recording.jsonl");
         var (exit, text, _) = await Said.By("replay", file);
-        Assert.Contains("Linearizability is not judged: The recording is incomplete", text, StringComparison.Ordinal);
+        Assert.Contains("Linearizability is not checked: The recording is incomplete", text, StringComparison.Ordinal);
         Assert.Equal(3, exit);
     }
 

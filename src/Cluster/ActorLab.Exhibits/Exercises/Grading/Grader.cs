@@ -88,7 +88,7 @@ public sealed class Grader(Submission submission, TimeSpan limit, Func<ITester> 
     }
 
     private static PartGrade LeftOut(PartGrade blank, string evidence) =>
-        blank.As(VerdictKind.Holds, "Not judged, because this solution is written for exactly three nodes.") with
+        blank.As(VerdictKind.Holds, "Not checked, because this solution is written for exactly three nodes.") with
         {
             Caveat = $"Graded on three nodes only, because the solution {evidence}. Mistakes that need more nodes were not looked for.",
         };

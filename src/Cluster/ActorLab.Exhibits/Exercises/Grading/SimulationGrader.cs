@@ -42,7 +42,7 @@ internal static class SimulationGrader
                     return blank.As(VerdictKind.Violated, $"The nodes took {MaxTurns:N0} turns in {flood.VirtualTime.TotalSeconds:0.0} s: "
                         + "look for messages or timers that cause each other without end.");
                 case var result when result.Verdicts.FirstOrDefault(verdict => verdict.Doubt is not null) is { } open:
-                    return blank.As(VerdictKind.Undecided, $"{open.Property} was not judged: {open.Doubt}");
+                    return blank.As(VerdictKind.Undecided, $"{open.Property} was not checked: {open.Doubt}");
                 case var result:
                     goals.RemoveAll(goal => result.FindingOf(goal) == VerdictKind.Reached);
                     answered += result.History.Operations.Count(operation => operation.Outcome == Outcome.Ok);
