@@ -105,7 +105,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 
     private static List<SiteFile> Hooked(string name, List<SiteFile> files) => name switch
     {
-        "akka" => AkkaPack.WithHooks(files, typeof(LoopHooks), typeof(MessageHooks)),
+        "akka" => AkkaPack.WithHooks(files, typeof(LoopHooks), typeof(OneThreadHooks), typeof(MessageHooks)),
         "akka-host" => AkkaPack.WithHooks(files, ProgramHooks.Owners)
             .FindAll(file => !files.Contains(file) || Host.Contains(Path.GetFileNameWithoutExtension(file.Name))),
         _ => files,

@@ -17,7 +17,7 @@ internal static partial class Browser
     {
         Interpreter.KeepReflectionNative();
         _ = new EventLoop(0);
-        LoopHooks.Install([typeof(LoopHooks), typeof(MessageHooks)]);
+        LoopHooks.Install([typeof(LoopHooks), typeof(OneThreadHooks), typeof(MessageHooks)]);
         return BankEngine.Create(Report);
     }
 

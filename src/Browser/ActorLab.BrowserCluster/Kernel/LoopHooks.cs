@@ -83,15 +83,6 @@ public static unsafe class LoopHooks
     [Hook(DotNetInternals.SecretBytes)]
     public static void SecretBytes(byte* buffer, int length) => RandomBytes(buffer, length);
 
-    /// <summary>The browser's .NET refuses every blocking wait with this, before the hooks below could run the loop.</summary>
-    [Hook("System.Runtime.CompilerServices.RuntimeFeature", "ThrowIfMultithreadingIsNotSupported()")]
-    public static void AllowWaits()
-    {
-    }
-
-    [Hook(DotNetInternals.StartThread)]
-    public static void StartThread(object thread) => throw new PlatformNotSupportedException();
-
     /// <summary>Every wait for a task ends up here.</summary>
     [Hook("System.Threading.ManualResetEventSlim", "Wait(Int32,CancellationToken)")]
     public static bool Wait(object signal, int millis, CancellationToken token)
