@@ -64,7 +64,8 @@ public sealed class PublicApiTests
 
     private static bool Compiles(string expression, Func<byte[], byte[]> view)
     {
-        var framework = Directory.GetFiles(Path.GetDirectoryName(typeof(object).Assembly.Location)!, "System.*.dll");
+        var framework = Directory.GetFiles(Path.GetDirectoryName(typeof(object).Assembly.Location)!, "System.*.dll")
+            .Where(file => !file.EndsWith(".Native.dll", StringComparison.Ordinal));
         string[] libraries = ["ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Agent", "MemoryPack.Core"];
         var images = libraries.Select(name => File.ReadAllBytes(Assembly.Load(name).Location));
         return !CSharpCompilation.Create("user")

@@ -2,7 +2,7 @@ using Akka.Actor;
 using static ActorLab.Testing.Names;
 
 // Clusters that run at the same time starve each other's failure detectors.
-[assembly: CollectionBehavior(DisableTestParallelization = true)]
+[assembly: CollectionBehavior(CollectionBehavior.CollectionPerAssembly)]
 
 /// <summary>Three nodes in this process. Each runs the whole script. The spec gives them addresses and an empty database.</summary>
 public sealed class PageSpec(ITestOutputHelper output)

@@ -1,2 +1,2 @@
 // Clusters that run at the same time starve each other's failure detectors.
-[assembly: CollectionBehavior(DisableTestParallelization = true)]
+[assembly: CollectionBehavior(CollectionBehavior.CollectionPerAssembly)]
