@@ -64,8 +64,8 @@ public sealed class PublicApiTests
 
     private static bool Compiles(string expression, Func<byte[], byte[]> view)
     {
-        var framework = Directory.GetFiles(Path.GetDirectoryName(typeof(object).Assembly.Location)!, "System.*.dll")
-            .Where(file => !file.EndsWith(".Native.dll", StringComparison.Ordinal));
+        var framework = $"{AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")}".Split(Path.PathSeparator)
+            .Where(file => Path.GetDirectoryName(file) == Path.GetDirectoryName(typeof(object).Assembly.Location));
         string[] libraries = ["ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Agent", "MemoryPack.Core"];
         var images = libraries.Select(name => File.ReadAllBytes(Assembly.Load(name).Location));
         return !CSharpCompilation.Create("user")
