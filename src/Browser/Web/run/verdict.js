@@ -13,7 +13,7 @@ function headlineOf([first, ...others], time) {
   const count = others.length + 1;
   switch (first?.verdict) {
     case "broken": return count === 1 ? first.headline ?? `${first.name} is broken` : `${count} properties are broken`;
-    case "undecided": return `${count === 1 ? `${first.name}: not` : "Not"} judged${time && ` since ${time}`}`;
+    case "undecided": return `${count === 1 ? `${first.name}: not` : "Not"} checked${time && ` since ${time}`}`;
     case "holds": return `Nothing has broken: ${count === 1 ? "1 property holds" : `${count} properties hold`}`;
     default: return "Not checked";
   }
