@@ -75,13 +75,16 @@ public static class SpecHocon
             return Merge([own, .. OfLab(port, options.Store)]);
         }
 
+        // A spec has its provider without asking, so settings that choose one are an application's. It gets no database that they lack.
+        var isOfApplication = application is not null || own.HasPath("akka.actor.provider");
         var merged = Merge(
         [
             "akka.coordinated-shutdown.exit-clr = off", // The process is the test runner's.
-            stores?.Snapshots(own, node!.Value, hasApplication: application is not null),
+            stores?.Snapshots(own, node!.Value, hasApplication: isOfApplication),
             own,
             PlainActors.Network(port),
             .. application is null ? [] : ApplicationSettings.Confine(application, stores!),
+            isOfApplication ? "akka.persistence.journal.plugin = akka.persistence.journal.inmem" : Config.Empty,
             .. PlainActors.Defaults,
             SqlPersistence.DefaultConfiguration,
         ]);

@@ -73,8 +73,18 @@ public sealed class HostedStoreSpecs(ITestOutputHelper output) : IDisposable
         await spec.Crash(n1, n2);
         await spec.Restart(n1, n2);
         Assert.Equal(afterCrash, await Ask(spec[n2], "read"));
+    }
 
-        static Task<int> Ask(SpecNode node, string command) => node.System.ActorOf<Counter>().Ask<int>(command, Limit);
+    [Theory(Timeout = LabSpec.Limit)]
+    [InlineData("akka.actor.provider = cluster", "event", 0)]
+    [InlineData("akka.actor.provider = cluster", "snapshot", 0)]
+    [InlineData("", "event", 1)]
+    public async Task Plain_actors_share_no_store_under_an_applications_HOCON(string hocon, string command, int onOtherNode)
+    {
+        await using var spec = await LabSpec.Start(output, new SpecOptions { Nodes = 2, Actors = _ => Task.CompletedTask, Config = hocon });
+
+        Assert.Equal(1, await Ask(spec[n2], command));
+        Assert.Equal(onOtherNode, await Ask(spec[n1], "read"));
     }
 
     [Theory(Timeout = LabSpec.Limit)]
@@ -96,6 +106,8 @@ public sealed class HostedStoreSpecs(ITestOutputHelper output) : IDisposable
     }
 
     public void Dispose() => _real.Delete(recursive: true);
+
+    private static Task<int> Ask(SpecNode node, string command) => node.System.ActorOf<Counter>().Ask<int>(command, Limit);
 
     private Task<LabSpec> Start(string hocon, int nodes) => LabSpec.Start(
         output, new SpecOptions { Nodes = nodes, ConfigureAkka = (akka, _) => akka.AddHocon($"shop = 1\n{hocon}", HoconAddMode.Prepend) });
