@@ -35,6 +35,19 @@ public sealed class VerdictSpecs : IDisposable
     }
 
     [Fact]
+    public async Task Nodes_that_each_are_their_own_first_seed_node_are_undecided_under_the_labs_seed_nodes() => Assert.Matches(
+        @"One First Seed Node: n\d and n\d each begin",
+        await _here.Lab(3, "simulate", "--app", App, "--arg=seeds", "--arg=self-first", "--faults=none", "--time=2s"));
+
+    [Theory]
+    [Trait("Tier", "Weekly")]
+    [InlineData("self-last")]
+    [InlineData("self-only")]
+    [InlineData("of-first-node")]
+    public async Task Seed_nodes_that_may_be_right_leave_a_program_green(string list) =>
+        await _here.Lab(0, "simulate", "--app", App, "--arg=seeds", $"--arg={list}", "--runs=3");
+
+    [Fact]
     public async Task A_program_whose_Asks_time_out_is_undecided_under_the_default_faults() =>
         Assert.Matches(Unanswered, await _here.Lab(3, "simulate", "--app", App, "--arg=times-out"));
 

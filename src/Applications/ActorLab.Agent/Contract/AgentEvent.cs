@@ -73,6 +73,9 @@ public enum AgentEventKind
 
     /// <summary>The program was kept from something outside the lab. The subject is what, and the text is a <see cref="Reach"/>.</summary>
     Denied,
+
+    /// <summary>The lab has replaced several seed nodes, of which the first was the program's own address. That is the subject.</summary>
+    FirstSeed,
 }
 
 /// <summary>The ways in which a program reaches outside the lab.</summary>

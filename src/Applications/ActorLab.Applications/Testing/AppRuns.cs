@@ -45,8 +45,8 @@ internal static class AppRuns
     }
 
     /// <summary>
-    /// Adds what the shard ids and the program's own requests show, takes what a missing server explains out of the verdict, and names the
-    /// builds in a failed upgrade.
+    /// Adds what the shard ids, the seed nodes and the program's own requests show, takes what a missing server explains out of the
+    /// verdict, and names the builds in a failed upgrade.
     /// </summary>
     public static RunResult Explained(DeployedNodes nodes, RunResult result)
     {
@@ -55,6 +55,11 @@ internal static class AppRuns
         {
             // The earliest failure names a run. This one follows an entity that was seen twice, and precedes the silence that it explains.
             result = result.With([disagreement with { At = result.HealedAt }]);
+        }
+
+        if (nodes.Reports.Judges.SeedNodeDoubt is { } doubt)
+        {
+            result = result.With([doubt]);
         }
 
         result = UnansweredAsks.Apply(result, nodes.Reports.Judges.Requests, nodes.Recovery);

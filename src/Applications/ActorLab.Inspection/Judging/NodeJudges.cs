@@ -30,6 +30,7 @@ public sealed class NodeJudges
     private readonly Lock _gate = new();
     private readonly MemberViews _views = new();
     private readonly ShardIdJudge _shardIds = new();
+    private readonly FirstSeedJudge _firstSeeds = new();
     private readonly AkkaGaps _gaps;
     private readonly SingleInstanceJudge _instances;
     private readonly Dictionary<string, RunFinding> _broken = [];
@@ -58,6 +59,9 @@ public sealed class NodeJudges
 
     /// <summary>It is not part of <see cref="JudgeCluster"/>, so a run goes on and can show what the mistake leads to.</summary>
     public RunFinding? ShardIdFailure => Locked(() => _shardIds.Failure);
+
+    /// <inheritdoc cref="FirstSeedJudge.Doubt"/>
+    public RunFinding? SeedNodeDoubt => Locked(() => _firstSeeds.Doubt);
 
     /// <summary>The longest <see cref="ClusterSettingsReport.LongestWait"/> of any node so far.</summary>
     public TimeSpan LongestWait => Locked(() => _views.All.Max(view => view.Settings?.LongestWait) ?? TimeSpan.Zero);
@@ -91,6 +95,10 @@ public sealed class NodeJudges
             else if (told.Kind == AgentEventKind.Sharded)
             {
                 _shardIds.Hear(host, told);
+            }
+            else if (told.Kind == AgentEventKind.FirstSeed)
+            {
+                _firstSeeds.Hear(host, told);
             }
         }
     }

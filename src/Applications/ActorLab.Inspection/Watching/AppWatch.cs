@@ -81,6 +81,7 @@ public sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan stale
         LiveVerdict?[] onlyIfWrong =
         [
             judges.ShardIdFailure is { } failure ? new(failure.Name, ShardIdJudge.Claim, failure.Verdict, now, failure.Sentence) : null,
+            judges.SeedNodeDoubt is { } doubt ? new(doubt.Name, FirstSeedJudge.Claim, doubt.Verdict, now, doubt.Sentence) : null,
             judges.Requests.Verdict(),
         ];
         return

@@ -122,8 +122,15 @@ public static class ClusterOverrides
     {
         var host = hocon.Own.GetString($"{Tcp}.public-hostname") is { Length: > 0 } known ? known : hocon.Own.GetString($"{Tcp}.hostname");
         var own = hocon.ListAt("akka.cluster.seed-nodes");
-        var isSelf = own.Select(seed => Address.TryParse(seed, out var to) && to.Host == host && to.Port == OwnPort(hocon));
-        var seeds = node.Seeds ?? InOwnOrder([.. isSelf], node.Node, node.FirstNodes());
+        bool[] isSelf = [.. own.Select(seed => Address.TryParse(seed, out var to) && to.Host == host && to.Port == OwnPort(hocon))];
+
+        // A list with nothing but the program's own address is usually the default for one machine, which a deployment replaces.
+        if (node.Seeds is not null && isSelf is [true, ..] && isSelf.Contains(false))
+        {
+            AgentEvent.Tell(AgentEventKind.FirstSeed, $"{host}:{OwnPort(hocon)}");
+        }
+
+        var seeds = node.Seeds ?? InOwnOrder(isSelf, node.Node, node.FirstNodes());
         if (seeds.Length == 0)
         {
             AgentEvent.Refuse("It has no akka.cluster.seed-nodes to keep: leave --seed-nodes as-configured out.");
