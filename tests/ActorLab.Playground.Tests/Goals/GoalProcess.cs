@@ -22,10 +22,13 @@ public sealed class GoalProcess : IDisposable
 
     private string Application => Path.Combine(_folder.FullName, "application");
 
+    /// <summary>Only a browser's .NET refuses to wait.</summary>
+    private static Type[] HookOwners => [.. ProgramHooks.Owners.Where(owner => owner != typeof(OneThreadHooks))];
+
     public static void Serve(StreamReader input, StreamWriter output)
     {
         _ = new EventLoop(0);
-        LoopHooks.Install(ProgramHooks.Owners);
+        LoopHooks.Install(HookOwners);
         GenericHostObserver.Install();
         output.WriteLine(JsonSerializer.Serialize(JsonSerializer.Deserialize<GoalTrial>(input.ReadLine()!)!.Run()));
     }
@@ -81,7 +84,7 @@ public sealed class GoalProcess : IDisposable
         CopyFiles(installed, all, "*.dll");
 
         // Only a browser's .NET has this class.
-        var hooks = ProgramHooks.Owners.SelectMany(HookAttribute.SitesOf).Select(hook => hook.Site)
+        var hooks = HookOwners.SelectMany(HookAttribute.SitesOf).Select(hook => hook.Site)
             .Where(site => site.Target.Type != "System.Reflection.RuntimeFieldInfo");
         Patcher.Patch(all, patched.FullName, [.. hooks]);
         foreach (var file in patched.EnumerateFiles())
