@@ -37,10 +37,15 @@ internal abstract class AkkaLab(LabParts parts, Func<LiveLab, FrameSource> frame
         return new ClusterPalette(Parts.Survey, Live.Inspector, leaders, members).Palette;
     }
 
-    protected IEnumerable<Palette> ActorSystemPalettes()
+    /// <param name="ofActors">Further commands for the palette <c>actor</c>.</param>
+    protected IEnumerable<Palette> ActorSystemPalettes(params Console.Command[] ofActors)
     {
         var inspector = new InspectorPalettes(Live.Inspector);
-        return [inspector.Actor, inspector.Sharding, InspectorPalettes.With(inspector.Remote, [new RemoteTail(Akka).Command])];
+        return
+        [
+            InspectorPalettes.With(inspector.Actor, ofActors), inspector.Sharding,
+            InspectorPalettes.With(inspector.Remote, [new RemoteTail(Akka).Command]),
+        ];
     }
 
     /// <returns>How long it took.</returns>

@@ -57,7 +57,7 @@ internal sealed class ApplicationLab : AkkaLab
         new JournalPalette(Parts.Survey, Processes).Palette,
         new LogPalette(Parts.Logs).Palette,
         new AppLivePalette(_users, SetUp, Live).Palette,
-        .. ActorSystemPalettes(),
+        .. ActorSystemPalettes(Live.Messages.Queries.Fields),
         Live.Messages.Palette,
     ];
 

@@ -28,8 +28,9 @@ internal sealed class LiveMessages(NodeSurvey survey, NodeClient nodes, bool isO
 
     public bool IsOn => isOn;
 
-    public Palette Palette => new("message", "Follow the application's messages, in a lab that was started with --messages.",
-        new MessageQueries(Read, at => $"{DateTime.UnixEpoch.AddMicroseconds(at).ToLocalTime():HH:mm:ss.fff}").All);
+    public MessageQueries Queries => new(Read, at => $"{DateTime.UnixEpoch.AddMicroseconds(at).ToLocalTime():HH:mm:ss.fff}");
+
+    public Palette Palette => new("message", "Follow the application's messages, in a lab that was started with --messages.", Queries.All);
 
     private MessageRecord Record => isOn ? _record : throw new CommandFailed(Off);
 

@@ -1,4 +1,3 @@
-using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -24,9 +23,12 @@ internal sealed class StoppedPrompt
     public StoppedPrompt(StoppedRun run, IReadOnlyList<StoryRow> story)
     {
         (_run, _story) = (run, story);
-        var actors = new ActorPalette(run).Palette;
+        var messages = new MessageQueries(_ => Task.FromResult(run.Messages), at => $"{at / 1e6:0.000} s");
         _host = new ConsoleHost(new PaletteSet(
-            [Moving(), actors with { Commands = [.. actors.Commands, Fields()] }, Members(), new ShardingPalette(run).Palette]));
+        [
+            Moving(), InspectorPalettes.With(new ActorPalette(run).Palette, [messages.Fields]),
+            new Palette("message", "The application's messages so far.", messages.All), Members(), new ShardingPalette(run).Palette,
+        ]));
     }
 
     /// <summary>Reads and runs lines until the user leaves, or the input ends.</summary>
@@ -160,26 +162,4 @@ internal sealed class StoppedPrompt
                 c, await _run.Ask<Agent.NodeSnapshot>(c.NodeOrNull("node"), "snapshot", stopped).ConfigureAwait(false)),
         },
     ]);
-
-    private Console.Command Fields() => new("fields", "Shows the fields of an actor, on every node where it lives.")
-    {
-        Parameters = [Parameter.Text("actor", "its path, its name or its class", 1_000)],
-        Example = "actor fields basket-1",
-        Handler = async (c, stopped) =>
-        {
-            var name = c.Text("actor");
-            var question = $"fields?actor={Uri.EscapeDataString(name)}";
-            var found = await _run.AskAll<List<ActorFields>>(c, question, stopped).ConfigureAwait(false);
-            if (found.TrueForAll(one => one.Answer.Count == 0))
-            {
-                throw new CommandFailed($"No actor {SafeText.Shorten(name, 100)} lives at this time. actor hierarchy lists those that do.");
-            }
-
-            var rows = from one in found
-                       from actor in one.Answer
-                       from field in actor.Values
-                       select new Cell[] { one.Node, Cell.Strong(actor.Name), field.Key, field.Value };
-            c.Table(["node", "actor", "field", "value"], rows);
-        },
-    };
 }

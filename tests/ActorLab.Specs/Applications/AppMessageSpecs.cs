@@ -34,6 +34,7 @@ public sealed class AppMessageSpecs
         Assert.Contains("“Request answer, ***”", all, StringComparison.Ordinal);
         Assert.DoesNotMatch("hunter2|the program's own text|unseen sender", all);
         Assert.Equal(1, (await lab.Pbm("message follow 2000000000")).Exit);
+        Assert.Matches(@"n2 +Clerk +\S+", await lab.Succeeds("actor fields clerk"));
 
         await lab.Succeeds("partition one-way n1>n2");
         await Follows(lab, "cut", "troubles", "is lost: the link from n1 to n2 is cut");

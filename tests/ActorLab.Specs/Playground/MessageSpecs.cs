@@ -23,6 +23,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
         Assert.Equal(unwatched, await HashOfRun(records: true, steps: 0));
         Assert.Equal(unwatched, await HashOfRun(records: true, steps: 12));
         Assert.Contains("Deposit", await Reply(page, "message list Deposit"));
+        Assert.Contains("balance", await Reply(page, "actor fields Account"), StringComparison.OrdinalIgnoreCase);
 
         // The publication that n3 misses is the same object that n1's subscriber gets.
         await Go(page, 25);

@@ -1,5 +1,6 @@
 using ActorLab.Specs.Applications;
 using ActorLab.Specs.Live;
+using Microsoft.Playwright;
 
 namespace ActorLab.Specs.Seeded;
 
@@ -21,7 +22,7 @@ public sealed class ReportStageSpecs
 
         await Shows(".trace [aria-current=true]", "it was never stored");
         await Shows(".source mark", "Persist(new Added");
-        await Shows("program-stage .of-own.open:has(.event.bad)", "it was never stored");
+        await Shows("program-stage .of-own:has(.event.bad)", "it was never stored");
         await Shows("program-stage", "persist Added");
         await Shows("akka-story li.leader", "as the leader");
 
@@ -29,9 +30,21 @@ public sealed class ReportStageSpecs
         await Shows(".source mark", "Sender.Tell(new Done());");
 
         await Click(".trace button", "gets Add");
-        await Shows("program-stage .of-own.open", "Basket total-");
         await Shows("program-stage", "Add total-");
-        Assert.Equal(0, await player.Locator("program-stage .mailbox").CountAsync());
+        await Shows("program-stage .of-region:not(.aside)", "baskets region");
+        await Click("program-stage .of-own:not(.aside)", "total-");
+        await Shows(".open-actor", "items = [");
+
+        // The search leads to the step at which the message waits in the mailbox, and follows its request.
+        await Click(".cluster button", "Search");
+        await player.GetByLabel("Words to look for").FillAsync("shard hands Add on to total-");
+        var others = player.Locator("dialog .record-line", new() { HasNotText = "Add" });
+        await others.First.WaitForAsync(new() { State = WaitForSelectorState.Detached });
+        await Click("dialog .record-line", "” on to total-");
+        await Shows("program-stage .of-own .mailbox", "Add total-");
+        await Shows(".trail > p", "Answered");
+        await Shows(".trail:has(space-time-diagram) h2", "Following Add total-");
+        await player.Locator(".trail").GetByLabel("Stop following").ClickAsync();
 
         await Click(".trace button", " is killed");
         await Shows("program-stage .node:not(:has(.of-own))", "not running");

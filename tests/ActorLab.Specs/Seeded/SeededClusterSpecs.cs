@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using ActorLab.Agent;
 using ActorLab.Specs.Applications;
@@ -35,7 +36,13 @@ public sealed class SeededClusterSpecs : IDisposable
 
         var prompt = await _here.Typing("step 1000\nactor fields Basket\nback\ncluster show\n", 3, "replay", file, "--prompt");
         Assert.DoesNotContain("not those of the file", prompt, StringComparison.Ordinal);
-        Assert.Matches(@"(?s)Basket.cs:41.*Basket \S+ +_items.*n3 .* Up ", prompt);
+        Assert.Matches(@"(?s)Basket.cs:41.*Basket \S+ +items +\[.*n3 .* Up ", prompt);
+
+        // A message is not in the record before its time, and keeps its number from one replay to the next.
+        var listed = await _here.Typing("message list Add\nstep 1000\nmessage list Add --show requests\n", 3, "replay", file, "--prompt");
+        var number = Regex.Match(listed, @"(?s)No message matches.* (\d+) +n\d's code asks the baskets region").Groups[1].Value;
+        var followed = await _here.Typing($"step 1000\nmessage follow {number}\n", 3, "replay", file, "--prompt");
+        Assert.Matches("(?s)hands “Add .* on to .*“persist Added .* is lost: it was never stored.*Answered .*“Done”", followed);
     }
 
     [Fact]

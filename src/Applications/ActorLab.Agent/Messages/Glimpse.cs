@@ -11,7 +11,10 @@ namespace ActorLab.Agent;
 /// <param name="values">Each is null, a text, a value of .NET such as a number, or another glimpse.</param>
 public sealed class Glimpse(string type, string[]? names, object?[] values)
 {
-    private const int MaxInLabel = 2;
+    private const int MaxInLabel = 2, MaxItemsInLabel = 4;
+
+    /// <summary>For a message that another process has sent, until it has been read from its packet.</summary>
+    public static Glimpse Unread { get; } = Worded("", "", "");
 
     public string Type => type;
 
@@ -28,17 +31,26 @@ public sealed class Glimpse(string type, string[]? names, object?[] values)
     /// <summary>All that was copied, such as <c>Deposit { Account = "ann", Amount = 20 }</c>.</summary>
     public string Text
     {
-        get => field ??= InFull();
+        get => field ??= Objects is null ? InFull() : string.Join(" and ", Objects.Select(one => one.Text));
         init;
     }
 
     public IEnumerable<(string Name, string Text)> Fields => (names ?? []).Zip(values, (name, value) => (name, Brief(value)));
 
+    /// <summary>The same, each with all that was copied of it.</summary>
+    public IEnumerable<(string Name, string Text)> WholeFields => (names ?? []).Zip(values, (name, value) => (name, Whole(value)));
+
+    /// <summary>Of one that has a verb: what that is about.</summary>
+    private Glimpse[]? Objects { get; init; }
+
     /// <summary>For a message of which only the words are known.</summary>
     public static Glimpse Worded(string type, string label, string text) => new(type, [], []) { Label = label, Text = text };
 
-    /// <summary>The same after a verb, such as <c>persist</c>.</summary>
-    public Glimpse After(string verb) => new(type == "" ? verb : $"{verb} {type}", names, values) { Count = Count };
+    /// <summary>The same with a verb, such as <c>persist</c>, in its type and its label.</summary>
+    /// <param name="verb">The text does not get it.</param>
+    /// <param name="others">The text has these too.</param>
+    public Glimpse After(string verb, params Glimpse[] others) =>
+        new(type == "" ? verb : $"{verb} {type}", names, values) { Count = Count, Objects = [this, .. others] };
 
     private static string Brief(object? value) => value switch
     {
@@ -64,7 +76,7 @@ public sealed class Glimpse(string type, string[]? names, object?[] values)
             return Label;
         }
 
-        var fits = Count == values.Length && !values.Any(value => value is Guid);
+        var fits = Count == values.Length && Count <= MaxItemsInLabel && !values.Any(value => value is Guid);
         return fits ? $"[{string.Join(", ", values.Select(Brief))}]" : $"{Count:N0} {(Count == 1 ? "item" : "items")}";
     }
 
@@ -75,7 +87,13 @@ public sealed class Glimpse(string type, string[]? names, object?[] values)
     {
         if (names is null)
         {
-            return $"[{string.Join(", ", values.Select(Whole))}{(Count > values.Length ? $", … {Count:N0} in all" : "")}]";
+            var items = values.Select(Whole);
+            return $"[{string.Join(", ", Count > values.Length ? items.Append($"… {Count:N0} in all") : items)}]";
+        }
+
+        if (type == "" && names is ["key", "value"])
+        {
+            return $"{Whole(values[0])}: {Whole(values[1])}";
         }
 
         if (names is [""])

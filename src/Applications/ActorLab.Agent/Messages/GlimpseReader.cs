@@ -9,14 +9,16 @@ namespace ActorLab.Agent;
 /// Takes a <see cref="Glimpse"/> of a message or an actor. It reads fields and calls only .NET's own collections, so it runs none of the
 /// program's code. Its limits also end a cycle.
 /// </summary>
-internal sealed class GlimpseReader
+/// <param name="isThorough">Whether it takes the time for more items, and for all of an actor's state and its references.</param>
+internal sealed class GlimpseReader(bool isThorough)
 {
     private const int MaxFields = 6, MaxItems = 4, MaxLetters = 60, MaxDepth = 2;
+    private const int MaxThoroughFields = 30, MaxThoroughItems = 8;
     private const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
     private static readonly string[] Unnamed = [""];
 
-    private readonly TypeTable<Reading> _readings = new(ReadingOf);
+    private readonly TypeTable<Reading> _readings = new(type => ReadingOf(type, isThorough));
 
     private enum Form
     {
@@ -61,7 +63,7 @@ internal sealed class GlimpseReader
 
     private static bool IsOfFramework(Type type) => type.Assembly.FullName!.Split('.', ',')[0] is "System" or "Microsoft" or "Akka";
 
-    private static Reading ReadingOf(Type type)
+    private static Reading ReadingOf(Type type, bool isThorough)
     {
         var name = ObjectText.NameOf(type);
         var isOfDotNet = type.Assembly.FullName!.StartsWith("System", StringComparison.Ordinal);
@@ -88,7 +90,7 @@ internal sealed class GlimpseReader
             return new Reading(Form.Opaque, name);
         }
 
-        var fields = FieldsOf(type).Take(MaxFields).ToArray();
+        var fields = FieldsOf(type, isThorough).ToArray();
         var names = Array.ConvertAll(fields, field => field.Name.Split('>')[0].TrimStart('<', '_'));
         FieldInfo?[] open = [.. fields.Select((field, place) => ObjectText.IsSecret(names[place]) ? null : field)];
         return new Reading(Form.Fields, isOfDotNet ? "" : name)
@@ -100,7 +102,7 @@ internal sealed class GlimpseReader
 
     private static string WordsOf(object value) => value switch
     {
-        ActorRefWithCell or Akka.Remote.RemoteActorRef => ((IActorRef)value).Path.Name,
+        ActorRefWithCell or IInternalActorRef { IsLocal: false } => ((IActorRef)value).Path.Name,
         Address address => $"{address.Host}:{address.Port}",
         Exception thrown => Describe(thrown),
         _ => "a reference", // The path of a promise is made when it is first read.
@@ -114,8 +116,8 @@ internal sealed class GlimpseReader
 
     private static int CountOfSet<T>(object set) => ((HashSet<T>)set).Count;
 
-    /// <summary>Of an actor, the fields that can change come first. Its references, services and Akka's own fields are left out.</summary>
-    private static IEnumerable<FieldInfo> FieldsOf(Type type)
+    /// <summary>Of an actor, the fields that can change come first. Its services and Akka's own fields are left out.</summary>
+    private static IEnumerable<FieldInfo> FieldsOf(Type type, bool isThorough)
     {
         var isActor = typeof(ActorBase).IsAssignableFrom(type);
         var fields = new List<FieldInfo>();
@@ -124,9 +126,15 @@ internal sealed class GlimpseReader
             fields.AddRange(owner.GetFields(Declared).Where(field => !typeof(Delegate).IsAssignableFrom(field.FieldType)));
         }
 
-        return isActor
-            ? fields.Where(IsState).OrderBy(field => !field.IsInitOnly ? 0 : field.FieldType.IsGenericType ? 1 : 2)
-            : fields;
+        if (!isActor)
+        {
+            return fields.Take(MaxFields);
+        }
+
+        var state = fields.Where(IsState).OrderBy(field => !field.IsInitOnly ? 0 : field.FieldType.IsGenericType ? 1 : 2);
+        return isThorough
+            ? state.Concat(fields.Where(field => field.FieldType == typeof(IActorRef))).Take(MaxThoroughFields)
+            : state.Take(MaxFields);
     }
 
     private static bool IsState(FieldInfo field) => !field.Name.StartsWith("<PersistenceId>", StringComparison.Ordinal)
@@ -178,7 +186,7 @@ internal sealed class GlimpseReader
     private Glimpse CopyItems(object collection, Reading reading, int depth)
     {
         var count = collection is ICollection known ? known.Count : reading.Count!(collection);
-        if (depth == 0 || count is 0 or > MaxItems)
+        if (depth == 0 || count == 0 || (count > MaxItems && !isThorough))
         {
             return new Glimpse("", null, []) { Count = count };
         }
@@ -189,6 +197,10 @@ internal sealed class GlimpseReader
             foreach (var item in (IEnumerable)collection)
             {
                 items.Add(Copy(IsUnderSecretKey(item) ? "***" : item, item?.GetType().IsValueType == true ? depth : depth - 1));
+                if (items.Count == MaxThoroughItems)
+                {
+                    break;
+                }
             }
         }
         catch (InvalidOperationException)

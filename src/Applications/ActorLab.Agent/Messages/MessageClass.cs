@@ -12,7 +12,8 @@ internal sealed class MessageClass
     public MessageClass(Type type, IRecordedHost host)
     {
         var generic = type.IsGenericType ? type.GetGenericTypeDefinition() : null;
-        Promised = generic == typeof(FutureActorRef<>) || generic == typeof(RecordedPromise<>) ? type.GenericTypeArguments[0] : null;
+        var isPromise = generic == typeof(FutureActorRef<>) || generic == typeof(WatchedPromise<>) || generic == typeof(RecordedPromise<>);
+        Promised = isPromise ? type.GenericTypeArguments[0] : null;
         IsOfLab = type.Assembly == typeof(MessageClass).Assembly;
         IsOfProgram = host.IsOfProgram(type.Assembly);
         IsOfDotNet = !IsOfProgram && type.Namespace?.StartsWith("System", StringComparison.Ordinal) == true;

@@ -6,11 +6,11 @@ namespace ActorLab.Agent;
 // Pairs each Ask with its answer. An Ask is known by the name of its promise, because only that reaches another node.
 public sealed partial class MessageRecorder
 {
-    /// <summary>An answer is seen to be late, if fewer than this many Asks have given up since its own did.</summary>
-    private const int MaxGivenUp = 5_000;
+    /// <summary>A late or a second answer is known for what it is, if fewer than this many Asks have ended since its own did.</summary>
+    private const int MaxEnded = 5_000;
 
     private readonly Dictionary<string, Question> _questions = [];
-    private readonly Queue<Question> _givenUp = new();
+    private readonly Queue<Question> _ended = new();
 
     /// <summary>The provider that was last asked about, and its node. A request asks about the same one several times.</summary>
     private IActorRefProvider? _lastProvider;
@@ -19,9 +19,10 @@ public sealed partial class MessageRecorder
     /// <summary>A promise is done with, because it has its answer, has timed out or was cancelled.</summary>
     public void EndsPromise(IActorRefProvider provider, ActorPath path)
     {
-        if (_questions.Count > 0 && _questions.TryGetValue(KeyOf(NodeOf(provider), path), out var question) && !question.HasGivenUp)
+        if (_questions.Count > 0 && _questions.TryGetValue(KeyOf(NodeOf(provider), path), out var question) && !question.HasEnded)
         {
-            GiveUp(question);
+            End(question);
+            Write(HopEvent.GaveUp, question.Hop.From, question.Hop);
         }
     }
 
@@ -67,9 +68,8 @@ public sealed partial class MessageRecorder
 
     private void Answer(Question question, Hop hop, object content)
     {
-        _questions.Remove(question.Promise.Key);
         Thread.Cause = hop.Id;
-        Thread.LastAnswer = content;
+        question.HasAnswer = true;
         var wanted = ClassOf(question.Promise.Reference).Promised!;
         var flaw = content switch
         {
@@ -78,15 +78,18 @@ public sealed partial class MessageRecorder
             _ when !wanted.IsInstanceOfType(content) => $"of the wrong type: the Ask expects {ObjectText.NameOf(wanted)}",
             _ => null,
         };
-        WriteArrival(question.HasGivenUp ? HopEvent.Late : HopEvent.Answered, question.Hop.From, hop, flaw);
+        WriteArrival(question.HasEnded ? HopEvent.Late : HopEvent.Answered, question.Hop.From, hop, flaw);
+        if (!question.HasEnded)
+        {
+            End(question);
+        }
     }
 
-    private void GiveUp(Question question)
+    private void End(Question question)
     {
-        question.HasGivenUp = true;
-        Write(HopEvent.GaveUp, question.Hop.From, question.Hop);
-        _givenUp.Enqueue(question);
-        if (_givenUp.Count > MaxGivenUp && _givenUp.Dequeue() is var oldest && _questions.GetValueOrDefault(oldest.Promise.Key) == oldest)
+        question.HasEnded = true;
+        _ended.Enqueue(question);
+        if (_ended.Count > MaxEnded && _ended.Dequeue() is var oldest && _questions.GetValueOrDefault(oldest.Promise.Key) == oldest)
         {
             _questions.Remove(oldest.Promise.Key);
         }
@@ -108,6 +111,10 @@ public sealed partial class MessageRecorder
 
         public Hop Hop => hop;
 
-        public bool HasGivenUp { get; set; }
+        /// <summary>Whether it has been answered, or has given up.</summary>
+        public bool HasEnded { get; set; }
+
+        /// <summary>Whether an answer has come, in time or not.</summary>
+        public bool HasAnswer { get; set; }
     }
 }

@@ -5,6 +5,8 @@ namespace ActorLab.Agent;
 // A persistent actor's writes and recoveries. A journal answers through an actor that reorders, so answers are matched by their numbers.
 public sealed partial class MessageRecorder
 {
+    private const int MaxNamedEvents = 8;
+
     /// <returns>False if it is an ordinary message.</returns>
     private bool RecordWithJournal(WatchedActor? teller, WatchedActor? receiver, object message)
     {
@@ -17,9 +19,10 @@ public sealed partial class MessageRecorder
         {
             RecordWrites(teller, teller.Journal ??= new JournalTraffic(receiver.Place), batch);
         }
-        else if (teller?.Kind == PlaceKind.Own && message is ReplayMessages)
+        else if (teller?.Kind == PlaceKind.Own && message is ReplayMessages replay)
         {
             teller.Journal ??= new JournalTraffic(receiver.Place);
+            teller.Journal.Recovery = (replay.PersistenceId, Snapshot: replay.FromSequenceNr - 1, Replayed: 0);
             Post(CauseIn(teller), teller.Place, receiver, message, Glimpse.Worded("recover", "recover", "recover"), isOwn: true);
         }
         else if (message is WriteMessagesSuccessful)
@@ -50,15 +53,14 @@ public sealed partial class MessageRecorder
 
     private Hop Post(int cause, ActorPlace from, WatchedActor to, object message, Glimpse glimpse, bool isOwn)
     {
-        var hop = Send(cause, from, to.Place, glimpse, isOwn ? HopTraits.Own : HopTraits.None);
-        Reach(hop, to.Self, to, message, message);
+        var hop = new Hop(NextHop(), cause, host.Now, from, to.Place, glimpse, isOwn ? HopTraits.Own : HopTraits.None);
+        Reach(Send(hop), to.Self, to, message, message);
         return hop;
     }
 
-    private Hop Send(int cause, ActorPlace from, ActorPlace to, Glimpse message, HopTraits traits, string? persistenceId = null)
+    private Hop Send(Hop hop)
     {
-        var hop = new Hop(++_lastHop, cause, host.Now, from, to, message, traits) { PersistenceId = persistenceId };
-        Write(new MessageStep(hop.At, HopEvent.Sent, from, hop));
+        Write(new MessageStep(hop.At, HopEvent.Sent, hop.From, hop));
         return hop;
     }
 
@@ -69,10 +71,13 @@ public sealed partial class MessageRecorder
             var cause = traffic.TakeCause(envelope) ?? CauseIn(actor);
             if (envelope is AtomicWrite { Payload: IReadOnlyList<IPersistentRepresentation> events } write)
             {
-                var glimpse = _glimpses.Of(events[0].Payload);
-                var what = glimpse.After(events.Count > 1 ? $"persist {events.Count} events:" : "persist");
-                var hop = Send(cause, actor.Place, traffic.Journal, what, HopTraits.Own | HopTraits.Write, write.PersistenceId);
-                traffic.Writes.Add((write.HighestSequenceNr, hop));
+                Glimpse[] others = [.. events.Take(MaxNamedEvents).Skip(1).Select(other => _glimpses.Of(other.Payload))];
+                var what = _glimpses.Of(events[0].Payload).After(events.Count > 1 ? $"persist {events.Count} events:" : "persist", others);
+                var hop = new Hop(NextHop(), cause, host.Now, actor.Place, traffic.Journal, what, HopTraits.Own | HopTraits.Write)
+                {
+                    PersistenceId = write.PersistenceId,
+                };
+                traffic.Writes.Add((write.HighestSequenceNr, Send(hop)));
             }
             else
             {
@@ -107,7 +112,12 @@ public sealed partial class MessageRecorder
             WriteMessagesFailed => (0, _glimpses.Of(message), false),
             _ => (Thread.Cause, _glimpses.Of(message), true),
         };
-        Post(cause, traffic.Journal, actor, message, glimpse, isOwn);
+        var answer = new Hop(NextHop(), cause, host.Now, traffic.Journal, actor.Place, glimpse, isOwn ? HopTraits.Own : HopTraits.None)
+        {
+            PersistenceId = traffic.Recovery.PersistenceId,
+            Journal = traffic.Hear(message),
+        };
+        Reach(Send(answer), actor.Self, actor, message, message);
     }
 }
 
@@ -124,6 +134,31 @@ public sealed class JournalTraffic(ActorPlace journal)
 
     /// <summary>The causes of the handlers that are deferred until the writes before them are done.</summary>
     public Queue<int> Deferred { get; } = new();
+
+    /// <summary>Of the last recovery: whose it is, the last event in its snapshot, and how many events it has got since.</summary>
+    public (string? PersistenceId, long Snapshot, long Replayed) Recovery { get; set; }
+
+    /// <summary>Called with each message of the journal's.</summary>
+    /// <returns>Null unless it ends a write or a recovery.</returns>
+    public JournalAnswer? Hear(object message)
+    {
+        if (message is ReplayedMessage)
+        {
+            Recovery = Recovery with { Replayed = Recovery.Replayed + 1 };
+        }
+
+        return message switch
+        {
+            WriteMessageSuccess stored => new(JournalOutcome.Stored, stored.Persistent.SequenceNr),
+            WriteMessageFailure failed => new(JournalOutcome.Failed, failed.Persistent.SequenceNr, GlimpseReader.Describe(failed.Cause)),
+            WriteMessageRejected rejected =>
+                new(JournalOutcome.Rejected, rejected.Persistent.SequenceNr, GlimpseReader.Describe(rejected.Cause)),
+            RecoverySuccess recovered =>
+                new(JournalOutcome.Recovered, recovered.HighestSequenceNr) { Snapshot = Recovery.Snapshot, Replayed = Recovery.Replayed },
+            ReplayMessagesFailure failed => new(JournalOutcome.RecoveryFailed, 0, GlimpseReader.Describe(failed.Cause)),
+            _ => null,
+        };
+    }
 
     /// <summary>Called at the end of a turn. With <c>PersistAsync</c>, its events may leave only in a later one.</summary>
     public void NoticeBatch(WatchedActor actor)

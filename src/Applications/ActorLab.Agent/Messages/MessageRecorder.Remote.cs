@@ -61,7 +61,16 @@ public sealed partial class MessageRecorder
 
     public void Receives(ReadOnlyMemory<byte> packet)
     {
-        if (ArrayOf(packet) is { } bytes && _packets.Remove(bytes, out var hop) && _received.Count < MaxUnderWay)
+        if (ArrayOf(packet) is { } bytes && _packets.Remove(bytes, out var hop))
+        {
+            Receives(packet, hop);
+        }
+    }
+
+    /// <summary>The same, where the host knows which hop a packet has. Its message may be <see cref="Glimpse.Unread"/>.</summary>
+    public void Receives(ReadOnlyMemory<byte> packet, Hop hop)
+    {
+        if (_received.Count < MaxUnderWay)
         {
             _received.Add((packet, hop));
         }
@@ -74,13 +83,22 @@ public sealed partial class MessageRecorder
             return;
         }
 
+        if (fate != PacketFate.Delayed)
+        {
+            _packets.Remove(bytes);
+        }
+
+        Disturbs(hop, fate);
+    }
+
+    public void Disturbs(Hop hop, PacketFate fate)
+    {
         if (fate == PacketFate.Delayed)
         {
             Write(HopEvent.Delayed, hop.From, hop);
             return;
         }
 
-        _packets.Remove(bytes);
         var link = $"the link from {hop.From.Node} to {hop.To.Node}";
         Write(HopEvent.Lost, hop.From, hop, fate == PacketFate.Cut ? $"{link} is cut" : $"{link} has dropped its packet");
     }
@@ -146,6 +164,12 @@ public sealed partial class MessageRecorder
         if (Intercept?.Invoke(hop, to, message, sender) == true)
         {
             return true;
+        }
+
+        if (hop.Message == Glimpse.Unread)
+        {
+            var target = receiver?.Place ?? QuestionAt(to)?.Hop.From ?? PlaceOf(to, message, isRemote: false);
+            hop = hop with { To = target, Message = _glimpses.Of(content, isBrief: !hop.Is(HopTraits.Own)) };
         }
 
         Write(new MessageStep(host.Now, HopEvent.Arrived, receiver?.Place ?? hop.To, hop));

@@ -25,7 +25,7 @@ public sealed partial class MessageRecorder
         actor.IsHandling = true;
         actor.HasHandedOn = false;
         actor.Outcome = null;
-        actor.Handler = default;
+        actor.Handler = null;
         thread.Cause = actor.Kind == PlaceKind.Stream ? 0 : posted?.Hop.Id ?? 0;
         if (posted?.Hop is { } hop && hop.Is(HopTraits.Own))
         {
@@ -36,9 +36,9 @@ public sealed partial class MessageRecorder
     /// <summary>A method of the program's begins. The first one of a turn is its handler.</summary>
     public void Runs(string file, int line)
     {
-        if (Thread.Actor is { IsHandling: true, Handler.File: null } actor)
+        if (Thread.Actor is { IsHandling: true, Handler: null } actor)
         {
-            actor.Handler = (file, line);
+            actor.Handler = new CodeLine(file, line);
         }
     }
 
@@ -134,7 +134,7 @@ public sealed partial class MessageRecorder
         {
             var teller = Running(thread);
             var source = teller?.Place ?? _actors.CodeOn(node);
-            var hop = new Hop(++_lastHop, CauseIn(teller), host.Now, source, source, _glimpses.Of(published), HopTraits.Own);
+            var hop = new Hop(NextHop(), CauseIn(teller), host.Now, source, source, _glimpses.Of(published), HopTraits.Own);
             Write(HopEvent.Sent, source, hop);
             WriteArrival(HopEvent.Lost, source, hop, "it was published on the event stream while nobody was subscribed");
         }
@@ -166,7 +166,7 @@ public sealed partial class MessageRecorder
         actor.Instance = instance;
         if (actor.Kind == PlaceKind.Own)
         {
-            actor.Handler = default;
+            actor.Handler = null;
             WriteWithState(actor.HasStarted ? HopEvent.Restarted : HopEvent.Started, actor, null, null);
         }
         else if (actor.Kind == PlaceKind.Shard)
@@ -263,8 +263,8 @@ public sealed partial class MessageRecorder
     {
         var instance = InstanceOf(actor);
         var behaviour = instance is FSMBase ? BehaviourNames.StateOf(instance, _glimpses) : actor.Behaviour;
-        var after = instance is null ? null : new ActorGlimpse(_glimpses.Of(instance), behaviour, actor.Handler.File, actor.Handler.Line);
-        Write(new MessageStep(host.Now, what, actor.Place, hop) { Text = text, After = after });
+        var after = instance is null ? null : new ActorGlimpse(_glimpses.Of(instance), behaviour);
+        Write(new MessageStep(host.Now, what, actor.Place, hop) { Text = text, After = after, Source = actor.Handler });
     }
 
     private void EndTurnOfAkka(WatchedActor actor, PostedMessage posted)

@@ -15,19 +15,29 @@ namespace ActorLab.Agent;
 /// </remarks>
 /// <param name="host">Where the nodes run.</param>
 /// <param name="onlyThread">Of a host that has just one.</param>
-public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? onlyThread = null)
+/// <param name="isThorough">See <see cref="GlimpseReader"/>.</param>
+public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? onlyThread = null, bool isThorough = false)
 {
-    private const int MaxEnvelopes = 6;
+    private const int MaxEnvelopes = 6, MaxChopped = 200;
 
     private readonly WatchedActors _actors = new(host);
-    private readonly GlimpseReader _glimpses = new();
+    private readonly GlimpseReader _glimpses = new(isThorough);
     private readonly TypeTable<MessageClass> _classes = new(type => new MessageClass(type, host));
     private readonly List<MessageStep> _steps = [];
     private readonly List<MessageStep> _afterTurn = [];
+
+    /// <summary>The last messages that tail-chopping routers have taken. Those ask their routees later, from a timer.</summary>
+    private readonly List<PostedMessage> _chopped = [];
     private int _lastHop;
 
     /// <summary>Told each step when it is written.</summary>
     public Action<MessageStep>? Written { get; set; }
+
+    /// <summary>Gives the ids of hops where several recorders share them; null if it counts alone.</summary>
+    public Func<int>? NewHopId { get; init; }
+
+    /// <summary>Null for code outside the actors.</summary>
+    public WatchedActor? RunningActor => Running(Thread);
 
     private RecordedThread Thread
     {
@@ -118,17 +128,32 @@ public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? 
 
     public void HasRouted()
     {
-        if (Thread.Routers.TryPop(out var router) && router.InHand?.Hop is { } hop)
+        if (!Thread.Routers.TryPop(out var router) || router.InHand is not { } posted)
         {
-            router.InHand = null;
-            if (!router.HasHandedOn && hop.Is(HopTraits.Own))
-            {
-                Write(HopEvent.Lost, router.Place, hop, "the router has handed it to no routee");
-            }
+            return;
+        }
+
+        router.InHand = null;
+        if (router.HasHandedOn || !posted.Hop.Is(HopTraits.Own))
+        {
+            return;
+        }
+
+        if (router.Place.Type is nameof(TailChoppingPool) or nameof(TailChoppingGroup))
+        {
+            _chopped.RemoveRange(0, _chopped.Count < MaxChopped ? 0 : MaxChopped / 2);
+            _chopped.Add(posted);
+        }
+        else
+        {
+            Write(HopEvent.Lost, router.Place, posted.Hop, "the router has handed it to no routee");
         }
     }
 
     private static bool IsFieldOf(object owner, object value) => ObjectText.FieldsOf(owner).Any(field => field.Value == value);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private int NextHop() => _lastHop = NewHopId is null ? _lastHop + 1 : NewHopId();
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Write(MessageStep step)
@@ -208,8 +233,15 @@ public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? 
         }
 
         var earlier = teller is null || teller.Kind == PlaceKind.Own ? null : HandedOn(teller, content);
+        if (teller is null && _chopped.Count > 0 && IsPromise(sender) && receiver?.Kind != PlaceKind.Router)
+        {
+            earlier = Chopped(content);
+            teller = earlier?.Receiver;
+        }
+
+        // A router may ask its routees with promises of its own.
+        var asker = (earlier is null || teller!.Kind == PlaceKind.Router) && IsPromise(sender) ? NewPromise(sender!) : null;
         var question = receiver is null ? QuestionAt(to) : null;
-        var asker = earlier is null && IsPromise(sender) ? NewPromise(sender!) : null;
         var isRemote = to is IInternalActorRef { IsLocal: false };
         var isOwn = kind.IsOfProgram || teller?.Kind == PlaceKind.Own || receiver?.Kind == PlaceKind.Own || earlier is not null
             || question?.Hop.Is(HopTraits.Own) == true
@@ -220,7 +252,7 @@ public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? 
         var target = receiver?.Place ?? question?.Hop.From ?? PlaceOf(to, message, isRemote);
         var source = teller?.Place ?? (isTimer ? target : _actors.CodeOn(asker?.Node ?? host.Node ?? target.Node));
         var glimpse = earlier is not null && earlier.Content == content ? earlier.Hop.Message : _glimpses.Of(content, isBrief: !isOwn);
-        var hop = new Hop(++_lastHop, earlier?.Hop.Id ?? CauseIn(teller), host.Now, source, target, glimpse, traits)
+        var hop = new Hop(NextHop(), earlier?.Hop.Id ?? CauseIn(teller), host.Now, source, target, glimpse, traits)
         {
             Answers = question?.Hop.Id ?? 0,
         };
@@ -265,6 +297,8 @@ public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? 
         return null;
     }
 
+    private PostedMessage? Chopped(object content) => _chopped.FindLast(posted => posted.Content == content);
+
     /// <summary>A region's extractor may take the message for an entity out of an envelope of the program's.</summary>
     private bool IsTakenOutOf(PostedMessage posted, WatchedActor teller, object content) =>
         teller.Kind is PlaceKind.Region or PlaceKind.Shard && !ClassOf(content).IsOfAkka
@@ -288,6 +322,11 @@ public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? 
     {
         var thread = Thread;
         thread.Last = null;
+        if (receiver is null && IsPromise(to))
+        {
+            thread.LastAnswer = content;
+        }
+
         if (receiver is { HasStopped: false })
         {
             thread.Last = new PostedMessage(message, content, hop, receiver);
@@ -297,7 +336,7 @@ public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? 
         {
             WriteArrival(HopEvent.Lost, receiver.Place, hop, $"{receiver.Place.Name} had stopped, so it became a dead letter");
         }
-        else if (QuestionAt(to) is { } question)
+        else if (QuestionAt(to) is { HasAnswer: false } question)
         {
             Answer(question, hop, content);
         }
@@ -313,7 +352,8 @@ public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? 
 
     private string WhyDeadLetter(Hop hop, IActorRef to) => to switch
     {
-        _ when IsPromise(to) || hop.To.Kind == PlaceKind.Code || hop.To.Path.StartsWith("/temp/", StringComparison.Ordinal) =>
+        _ when IsPromise(to) || hop.Answers != 0 || hop.To.Kind == PlaceKind.Code
+            || hop.To.Path.StartsWith("/temp/", StringComparison.Ordinal) =>
             "no Ask was waiting for it any more, so it became a dead letter",
         DeadLetterActorRef or Nobody when hop.From.Kind != PlaceKind.Own => $"{hop.From.Name} has sent it to the dead letters",
         DeadLetterActorRef or Nobody => "it was sent to the dead letters, as a reply is when its message has no sender",

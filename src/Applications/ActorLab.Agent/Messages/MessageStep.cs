@@ -4,7 +4,8 @@ namespace ActorLab.Agent;
 
 // The record of a run's messages is a list of steps. Nothing in it changes once it is written, and it refers to no object of the program.
 // A hop is one Tell. A region, a proxy or a router that hands a message on makes another hop, whose cause is the one before.
-// MessageRecorder writes the record. ActorLab.Inspection reads from it what the stage shows, and what became of a request.
+// MessageRecorder writes the record: in the tab, on the simulated machine and on processes. ActorLab.Inspection reads from it what the
+// stage shows, what a trace says, and what became of a request.
 
 public enum PlaceKind
 {
@@ -42,7 +43,15 @@ public enum PlaceKind
 /// <param name="Kind">For its shape.</param>
 /// <param name="Type">The name of its class.</param>
 /// <param name="Parent">Null below a guardian.</param>
-public sealed record ActorPlace(int Id, string Node, string Path, string Name, PlaceKind Kind, string Type, ActorPlace? Parent);
+public sealed record ActorPlace(int Id, string Node, string Path, string Name, PlaceKind Kind, string Type, ActorPlace? Parent)
+{
+    /// <summary>Its class and its own name, such as <c>Basket basket-1</c>, or just one if they are equal. It names no node.</summary>
+    public string Title()
+    {
+        var own = Uri.UnescapeDataString(Path[(Path.LastIndexOf('/') + 1)..]);
+        return Type == "" ? Name : Type.Equals(own, StringComparison.OrdinalIgnoreCase) ? Type : $"{Type} {own}";
+    }
+}
 
 [Flags]
 public enum HopTraits
@@ -76,11 +85,40 @@ public sealed record Hop(int Id, int Cause, long At, ActorPlace From, ActorPlace
     /// <summary>Of an answer: the first hop of its question.</summary>
     public int Answers { get; init; }
 
-    /// <summary>Of a write: whose events it has.</summary>
+    /// <summary>Of a write and of a journal's answer: whose events it is about.</summary>
     public string? PersistenceId { get; init; }
+
+    /// <summary>Of a journal's answer to a write or a recovery: what it says.</summary>
+    public JournalAnswer? Journal { get; init; }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Is(HopTraits trait) => (Traits & trait) != 0;
+}
+
+public enum JournalOutcome
+{
+    Stored,
+
+    /// <summary>The event may have been stored all the same.</summary>
+    Failed,
+    Rejected,
+    Recovered,
+    RecoveryFailed,
+}
+
+/// <param name="Outcome">Of the write or the recovery.</param>
+/// <param name="Number">Of the event. After a recovery, it is that of the last event, according to the journal.</param>
+/// <param name="Failure">The exception in words; null if there is none.</param>
+public sealed record JournalAnswer(JournalOutcome Outcome, long Number, string? Failure = null)
+{
+    /// <summary>What became of a write whose answer has not reached its actor.</summary>
+    public const string Unheard = "it was stored, but the actor never heard of that";
+
+    /// <summary>Of a recovery: the number of the last event in its snapshot; 0 without a snapshot.</summary>
+    public long Snapshot { get; init; }
+
+    /// <summary>Of a recovery: how many events were replayed after the snapshot.</summary>
+    public long Replayed { get; init; }
 }
 
 public enum HopEvent
@@ -151,13 +189,19 @@ public sealed record MessageStep(long At, HopEvent What, ActorPlace Actor, Hop? 
     public ActorGlimpse? After { get; init; }
 
     public StreamStage[]? Stages { get; init; }
+
+    /// <summary>
+    /// The program's handler, at the end of a turn. The simulated machine has it at the start too, and knows the line that sends, the one
+    /// that throws, and for a start the one that has made the <c>Props</c>. Null if it is not known.
+    /// </summary>
+    public CodeLine? Source { get; init; }
 }
+
+public sealed record CodeLine(string File, int Line);
 
 /// <param name="Fields">Those that the program has declared.</param>
 /// <param name="Behaviour">What it has last become; null if it never has.</param>
-/// <param name="File">Of the handler that has run; null if that is not known.</param>
-/// <param name="Line">In that file.</param>
-public sealed record ActorGlimpse(Glimpse Fields, string? Behaviour, string? File, int Line);
+public sealed record ActorGlimpse(Glimpse Fields, string? Behaviour);
 
 /// <param name="Name">Such as <c>Throttle</c>.</param>
 /// <param name="HasDemand">Whether the stage after it has asked for an element.</param>

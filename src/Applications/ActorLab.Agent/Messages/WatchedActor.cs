@@ -64,7 +64,8 @@ public sealed class WatchedActor(ActorPlace place, IActorRef self)
     /// <summary>The last one that it has handled, or at which it has thrown.</summary>
     public Hop? LastHop { get; set; }
 
-    public (string? File, int Line) Handler { get; set; }
+    /// <summary>The first method of the program's in this turn; null until one has begun.</summary>
+    public CodeLine? Handler { get; set; }
 
     /// <summary>The newest is last.</summary>
     public List<string?> Behaviours => field ??= [];

@@ -117,9 +117,10 @@ internal sealed class WatchedActors(IRecordedHost host)
 
         // These two only keep the regions and the streams of a node.
         var isHidden = parent?.Place.Type is "ClusterShardingGuardian" or "StreamSupervisor";
+        var shownType = kind == PlaceKind.Router ? cell.Props.RouterConfig.GetType() : type;
         var place = new ActorPlace(
             ++_lastId, host.NodeOf(cell.System), path.ToStringWithoutAddress(), NameOf(path, kind, type), kind,
-            type is null ? "" : ObjectText.NameOf(type), isHidden ? null : parent?.Place);
+            shownType is null ? "" : ObjectText.NameOf(shownType), isHidden ? null : parent?.Place);
         var actor = new WatchedActor(place, reference);
         _byReference[reference] = actor;
         if (type is null)

@@ -21,13 +21,11 @@ internal sealed class SimulatedAgent : NodeAgent
         Links.Sending = channel.OnPacketSent is null ? null : ReportPacket;
         Links.Received = channel.OnPacketReceived;
         channel.Serve = (method, path, body) => path.Split('?') is [var route, var query]
-            ? Look(routes, route, name => HttpUtility.ParseQueryString(query)[name])
+            ? routes.Answer("GET", route, name => HttpUtility.ParseQueryString(query)[name], "")
             : routes.Answer(method, path, _ => $"{Config.Incarnation}", body);
         if (World.Current.Acts is { } acts)
         {
-            var tracer = new ActTracer(this, acts);
-            channel.Process.ProbeListener = tracer;
-            Journal.Storing = tracer.Stores;
+            channel.Process.ProbeListener = new ProcessTracer(this, acts);
         }
     }
 
@@ -76,12 +74,6 @@ internal sealed class SimulatedAgent : NodeAgent
             : base.ReceivedBy(host);
 
     public override Akka.Configuration.Config Finish(Akka.Configuration.Config settings) => new FlatConfig(settings);
-
-    /// <summary>An actor's fields can be read only here, where nothing runs meanwhile.</summary>
-    private Task<(int, string)> Look(AgentRoutes routes, string route, Func<string, string?> query) =>
-        route != "akka/fields" || System is null
-            ? routes.Answer("GET", route, query, "")
-            : Task.FromResult((200, AgentJson.Write(ActorFields.Of(System, query("actor") ?? ""))));
 
     private void ReportPacket(string peer, ReadOnlyMemory<byte> bytes)
     {

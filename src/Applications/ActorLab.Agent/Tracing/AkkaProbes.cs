@@ -1,27 +1,41 @@
 using ActorLab.Seeded;
+using Akka.Actor;
+using Akka.Event;
 
 namespace ActorLab.Agent;
 
-/// <summary>The methods of Akka that an <see cref="ActTracer"/> hears of. If a version lacks one, stories only say less.</summary>
+/// <summary>
+/// The methods of Akka that have probes on the simulated machine, and what each means to a <see cref="MessageRecorder"/>. They are those
+/// that the browser hooks. If a version of Akka lacks one, the record only says less.
+/// </summary>
 internal static class AkkaProbes
 {
-    public const string Tell = "Tell", Invoke = "Invoke", Starts = "NewActor", Throws = "HandleInvokeFailure", Stops = "FinishTerminate";
-    public const string Stashes = "Stash", Ignores = "Unhandled";
-    public const string RouteeSends = "Send", RouteeAsks = "Ask";
+    public const string Tell = "Tell", Invoke = "Invoke", Throws = "HandleInvokeFailure";
     public const string StreamStarts = "Materialize", StageFails = "FailStage", StreamFails = "Fail";
 
-    private const string Fusing = "Akka.Streams.Implementation.Fusing";
-    private const string ByReference = "Akka.Routing.ActorRefRoutee", ByPath = "Akka.Routing.ActorSelectionRoutee";
-    private const string Cell = "Akka.Actor.ActorCell";
+    private const string Routes = "SendMessage", Starts = "NewActor", Stops = "FinishTerminate", Stashes = "Stash";
+    private const string HasAwaited = "OnAfterTaskCompleted", Publishes = "Publish", EndsAsk = "UnregisterTempActor", Writes = "WriteSend";
+    private const string Declares = "CreateNewHandler", Becomes = "Become", Stacks = "BecomeStacked", Unstacks = "UnbecomeStacked";
 
-    public static string[] Libraries { get; } = ["Akka", "Akka.Streams"];
+    private const string Cell = "Akka.Actor.ActorCell", Router = "Akka.Routing.RoutedActorCell", Bus = "Akka.Event.EventBus`3";
+    private const string Writer = "Akka.Remote.EndpointWriter", Fusing = "Akka.Streams.Implementation.Fusing";
+
+    public static string[] Libraries { get; } = ["Akka", "Akka.Remote", "Akka.Persistence", "Akka.Streams"];
 
     public static string[] Entries { get; } =
     [
-        $"Akka.Actor.ActorRefBase.{Tell}", $"{Cell}.{Invoke}", $"{Cell}.{Starts}", $"{Cell}.{Throws}", $"{Cell}.{Stops}",
-        $"Akka.Actor.Internal.AbstractStash.{Stashes}", $"Akka.Actor.ActorBase.{Ignores}", $"{Fusing}.GraphAssembly.{StreamStarts}",
-        $"Akka.Streams.Stage.GraphStageLogic.{StageFails}", $"{Fusing}.GraphInterpreter.{StreamFails}",
-        $"{ByReference}.{RouteeSends}", $"{ByReference}.{RouteeAsks}", $"{ByPath}.{RouteeSends}", $"{ByPath}.{RouteeAsks}",
+        $"Akka.Actor.ActorRefBase.{Tell}", $"{Router}.{Routes}", $"{Cell}.{Invoke}", $"{Cell}.{Starts}", $"{Cell}.{Throws}",
+        $"Akka.Dispatch.ActorTaskScheduler.{HasAwaited}", $"{Bus}.{Publishes}", $"Akka.Actor.LocalActorRefProvider.{EndsAsk}",
+        $"Akka.Actor.ReceiveActor.{Declares}", $"Akka.Persistence.ReceivePersistentActor.{Declares}",
+        $"{Cell}.{Becomes}", $"{Cell}.{Stacks}", $"{Cell}.{Unstacks}", $"{Writer}.{Writes}",
+        $"{Fusing}.GraphAssembly.{StreamStarts}", $"Akka.Streams.Stage.GraphStageLogic.{StageFails}",
+        $"{Fusing}.GraphInterpreter.{StreamFails}",
+    ];
+
+    public static string[] Exits { get; } =
+    [
+        $"{Router}.{Routes}", $"{Cell}.{Invoke}", $"{Cell}.{Starts}", $"{Cell}.{Stops}", $"Akka.Actor.Internal.AbstractStash.{Stashes}",
+        $"{Bus}.{Publishes}", $"{Writer}.{Writes}",
     ];
 
     public static bool IsProbed(Callee callee) => callee.Type switch
@@ -33,4 +47,81 @@ internal static class AkkaProbes
         "IStash" => callee.Name == "Stash",
         _ => false,
     };
+
+    /// <inheritdoc cref="IProbeListener.Enters(string, object[])"/>
+    public static void Enters(MessageRecorder recorder, string method, object?[] arguments)
+    {
+        switch (method, arguments)
+        {
+            case (Tell, [IActorRef to, { } message, var sender]):
+                recorder.Told(to, message, sender as IActorRef);
+                break;
+            case (Routes, [ActorCell router, Envelope envelope]):
+                recorder.Routes(router, envelope.Message);
+                break;
+            case (Invoke, [ActorCell cell, Envelope envelope]):
+                recorder.Takes(cell, envelope.Message);
+                break;
+            case (HasAwaited, _):
+                recorder.HasAwaited();
+                break;
+            case (Starts, [ActorCell cell]):
+                recorder.Starts(cell);
+                break;
+            case (Throws, [ActorCell cell, Exception thrown, ..]):
+                recorder.Throws(cell, thrown);
+                break;
+            case (Declares, [_, Action configure]):
+                recorder.Declares(configure);
+                break;
+            case (Becomes or Stacks, [ActorCell cell, Receive behaviour]):
+                recorder.Becomes(cell, behaviour, isStacked: method == Stacks);
+                break;
+            case (Unstacks, [ActorCell cell]):
+                recorder.Becomes(cell, null, isStacked: false);
+                break;
+            case (Publishes, [EventStream, { } published]):
+                recorder.Publishes(published);
+                break;
+            case (EndsAsk, [IActorRefProvider provider, ActorPath path]):
+                recorder.EndsPromise(provider, path);
+                break;
+            case (Writes, [_, { } send]):
+                recorder.Writes(send);
+                break;
+            default:
+                break; // It is an overload that calls one of those, or a method of another library.
+        }
+    }
+
+    /// <inheritdoc cref="IProbeListener.Leaves"/>
+    public static void Leaves(MessageRecorder recorder, string method, object?[] values)
+    {
+        switch (method, values)
+        {
+            case (Routes, [_, Envelope]):
+                recorder.HasRouted();
+                break;
+            case (Invoke, [ActorCell cell, Envelope]):
+                recorder.Ends(cell);
+                break;
+            case (Starts, [ActorCell cell, ActorBase instance]):
+                recorder.HasStarted(cell, instance);
+                break;
+            case (Stops, [ActorCell cell]):
+                recorder.HasStopped(cell);
+                break;
+            case (Stashes, [{ } stash]):
+                recorder.Stashes(stash);
+                break;
+            case (Publishes, [EventStream, { } published]):
+                recorder.HasPublished(published);
+                break;
+            case (Writes, [_, { } send, bool isDone]):
+                recorder.HasWritten(send, isDone);
+                break;
+            default:
+                break; // It is an overload that calls one of those.
+        }
+    }
 }

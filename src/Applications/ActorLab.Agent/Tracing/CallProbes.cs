@@ -22,6 +22,7 @@ public static class CallProbes
             .. AkkaProbes.Entries, $"{Redis}.RedisBase.{RedisAsks}", $"{Redis}.RedisBase.{RedisWaits}",
             $"{Reactive}.AnonymousSafeObserver`1.{ObserverFails}", $"{Reactive}.ObserverBase`1.{ObserverFails}",
         ],
+        AkkaProbes.Exits,
         IsProbed);
 
     /// <summary>Whatever is asynchronous and leaves the code at hand counts: a grain, a client of gRPC, a package's bus or store.</summary>

@@ -3,6 +3,11 @@ using ActorLab.Seeded;
 
 namespace ActorLab.Agent;
 
+/// <summary>One of the user's actors, while its code runs.</summary>
+/// <param name="Name">See <see cref="ActorPlace.Title"/>.</param>
+/// <param name="Turn">Stands for the message that it is handling; null between messages.</param>
+internal sealed record ActorTurn(string Name, Act? Turn);
+
 /// <summary>
 /// Follows an operation through the user's methods in one process: the calls that they make, the methods that those calls lead to, and
 /// the exceptions that they catch or end with. A call is the cause of all that it sets off.
@@ -38,7 +43,7 @@ internal sealed class TracedCode(ActLog log, ValueText text)
 
     /// <param name="site">Where the code is.</param>
     /// <param name="actor">The actor that it runs in; null for none.</param>
-    public ProbeFollower? Reaches(ProbeSite site, TracedActor? actor)
+    public ProbeFollower? Reaches(ProbeSite site, ActorTurn? actor)
     {
         var isFirstOfStep = EntersStep();
         switch (site.Kind)
@@ -54,12 +59,7 @@ internal sealed class TracedCode(ActLog log, ValueText text)
             case ProbeKind.Failure when actor is null:
                 return new(values => Fails(site, values[0] as Exception));
             case ProbeKind.ServiceEnd when _caught.Remove(site.Method, out var caught):
-                log.Add(new Act(ActKind.Life, "returns, and nothing starts it again")
-                {
-                    Method = site.Method,
-                    Source = site.Line,
-                    Cause = caught,
-                });
+                log.Add(new Act(ActKind.End, "returns, and nothing starts it again", caught) { Method = site.Method, Source = site.Line });
                 return null;
             default:
                 return null; // a method that the user's own code calls, or one that no operation has led to
@@ -104,17 +104,17 @@ internal sealed class TracedCode(ActLog log, ValueText text)
     private void Begins(ProbeSite site, object?[] values) => _world.Cause =
         Add(ActKind.Entry, site.Method, site, null, new(text.Arguments(site.Parameters, values)) { IsEntry = true });
 
-    private Act Add(ActKind kind, string what, ProbeSite site, TracedActor? actor, CallValues? call = null) => log.Add(new Act(kind, what)
-    {
-        Actor = actor?.Name ?? "",
-        Method = site.Method,
-        Source = site.Line,
-        CalledFrom = kind == ActKind.Call ? CallerOf(site.Line) : null,
-        Cause = actor?.Turn ?? _world.Cause,
-        Call = call,
-    });
+    private Act Add(ActKind kind, string what, ProbeSite site, ActorTurn? actor, CallValues? call = null) =>
+        log.Add(new Act(kind, what, actor?.Turn ?? _world.Cause)
+        {
+            Actor = actor?.Name ?? "",
+            Method = site.Method,
+            Source = site.Line,
+            CalledFrom = kind == ActKind.Call ? CallerOf(site.Line) : null,
+            Call = call,
+        });
 
-    private ProbeFollower Calls(ProbeSite site, TracedActor? actor)
+    private ProbeFollower Calls(ProbeSite site, ActorTurn? actor)
     {
         var cause = _world.Cause;
         Act? act = null;
@@ -142,7 +142,7 @@ internal sealed class TracedCode(ActLog log, ValueText text)
             {
                 call.End = result is [var value] ? text.EndOf(value) : () => new CallOutcome.Returned(null);
                 call.Took = site.Use == TaskUse.NoTask ? _world.Now - act.At : null;
-                TracedMessages.Keep(_open, call);
+                RecentItems.Keep(_open, call);
             }
 
             EntersStep();
@@ -169,7 +169,7 @@ internal sealed class TracedCode(ActLog log, ValueText text)
         });
     }
 
-    private void Catches(ProbeSite site, TracedActor? actor, Exception? thrown)
+    private void Catches(ProbeSite site, ActorTurn? actor, Exception? thrown)
     {
         if (thrown is not null && (!IsStop(thrown) || _world.Cause is not null))
         {
@@ -203,6 +203,6 @@ internal sealed class TracedCode(ActLog log, ValueText text)
         var line = Caller.LinesIn(new StackTrace(thrown, fNeedFileInfo: true), Caller.IsUsers).FirstOrDefault();
         var act = Add(ActKind.Failure, $"ends with {ValueText.Of(thrown)}", site with { Line = line ?? site.Line }, null);
         act.Thrown = thrown;
-        TracedMessages.Keep(_failures, act);
+        RecentItems.Keep(_failures, act);
     }
 }

@@ -23,15 +23,14 @@ internal sealed class TracedRequests(ActLog log, Func<Assembly, bool> isUsers)
         var isOfCall = cause is { Kind: ActKind.Call, Call: { IsRequest: false, Took: null } };
         if (isOfCall || (cause is not null && line is not null) || earlier is not null)
         {
-            var act = new Act(ActKind.Call, text)
+            var act = new Act(ActKind.Call, text, cause)
             {
                 Actor = isOfCall ? cause!.Actor : "",
                 Method = isOfCall ? cause!.Method : "",
                 Source = isOfCall ? cause!.Source : line ?? earlier?.Source,
-                Cause = cause,
                 Call = new([]) { IsRequest = true, IsRetry = earlier is not null },
             };
-            TracedMessages.Keep(_sent, (request, _world.Cause = log.Add(act)));
+            RecentItems.Keep(_sent, (request, _world.Cause = log.Add(act)));
         }
     }
 

@@ -76,7 +76,7 @@ internal sealed class TracedSetUp(ActLog log)
     {
         if (_noted.Add((site.Line, clause)))
         {
-            log.Add(new Act(ActKind.SetUp, clause) { Detail = new ActDetail.SetUp(topic), Method = site.Method, Source = site.Line });
+            log.Add(new Act(ActKind.SetUp, clause) { Topic = topic, Method = site.Method, Source = site.Line });
         }
     }
 }

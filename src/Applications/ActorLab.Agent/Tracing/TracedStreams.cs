@@ -26,7 +26,7 @@ public sealed class TracedStreams(ActLog log, Func<Assembly, bool> isUsers)
     {
         if (FirstLineIn(new StackTrace(fNeedFileInfo: true)) is { } line)
         {
-            TracedMessages.Keep(_started, (graph, line));
+            RecentItems.Keep(_started, (graph, line));
         }
     }
 
@@ -46,8 +46,8 @@ public sealed class TracedStreams(ActLog log, Func<Assembly, bool> isUsers)
         var text = $"fails with {Exceptions.Describe(thrown)}";
         if ((start ?? line) is not null && _failures.Count(one => one.Text == text) < MaxAlike)
         {
-            TracedMessages.Keep(_failures, (thrown, text));
-            log.Add(new Act(ActKind.Life, text) { Actor = Name, Source = line, CalledFrom = start == line ? null : start });
+            RecentItems.Keep(_failures, (thrown, text));
+            log.Add(new Act(ActKind.End, text) { Actor = Name, Source = line, CalledFrom = start == line ? null : start });
         }
     }
 

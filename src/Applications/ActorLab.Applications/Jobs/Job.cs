@@ -63,6 +63,9 @@ public enum Inspection
 
     /// <summary>The live heap after a full collection.</summary>
     Heap,
+
+    /// <summary>The record of messages, of a storm that has a report.</summary>
+    Messages,
 }
 
 /// <summary>Asks for the report of a run.</summary>

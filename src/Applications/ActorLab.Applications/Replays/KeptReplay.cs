@@ -27,17 +27,17 @@ public sealed class KeptReplay(StormFile file, WorkerPool pool, string root, str
         ? RunTest(test, breakpoint, schedules)
         : RunStorm(breakpoint, schedules);
 
-    /// <summary>Runs a storm to its end once, for its story, and returns it as it stands at a time.</summary>
+    /// <summary>Runs a storm to its end once, for its story and its messages, and returns it as it stands at a time.</summary>
     public async Task<(StoppedRun Run, IReadOnlyList<StoryRow> Story)> StopAt(TimeSpan at)
     {
         var job = StormJob();
-        var whole = await pool.DoFresh(job, stopped).ConfigureAwait(false);
+        var whole = await pool.DoFresh(job with { Inspection = Inspection.Messages }, stopped).ConfigureAwait(false);
         if (whole.Record.TraceHash != file.TraceHash)
         {
             view.Warn($"The steps are not those of the file: {Changed}.");
         }
 
-        return (new StoppedRun(pool, job with { Report = null }) { At = at }, whole.Rows);
+        return (new StoppedRun(pool, job with { Report = null }, whole.Messages) { At = at }, whole.Rows);
     }
 
     private StormJob StormJob()

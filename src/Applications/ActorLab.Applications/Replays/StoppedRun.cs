@@ -7,17 +7,22 @@ using ActorLab.Inspection;
 namespace ActorLab.Applications;
 
 /// <summary>
-/// A simulated run that stands at some time. A run repeats exactly, so it keeps nothing but that time: each question runs it again up
-/// to there, and going back is no harder than going forward.
+/// A simulated run that stands at some time. A run repeats exactly, so each question to its nodes runs it again up to there, and
+/// going back is no harder than going forward. Questions about messages are answered from the record of the whole run.
 /// </summary>
 /// <param name="pool">Its workers.</param>
 /// <param name="job">The whole run, without a report.</param>
-public sealed class StoppedRun(WorkerPool pool, StormJob job) : IAkkaSurvey
+/// <param name="processes">Their parts of that record.</param>
+public sealed class StoppedRun(WorkerPool pool, StormJob job, IReadOnlyList<Agent.NodeSteps> processes) : IAkkaSurvey
 {
+    private readonly SimulatedRecord _record = new(processes);
     private readonly Dictionary<(TimeSpan, string), StormOutcome> _asked = [];
 
     /// <summary>From the start of the storm.</summary>
     public TimeSpan At { get; set; }
+
+    /// <summary>The messages so far. A step has begun within its microsecond, so those of this one are still to come.</summary>
+    public MessageRecord Messages => _record.Until((At.Ticks / TimeSpan.TicksPerMicrosecond) - 1);
 
     /// <summary>What each node is doing.</summary>
     public async Task<string> Describe(CancellationToken stopped) => (await Run("status", stopped).ConfigureAwait(false)).Record.Sentence;

@@ -1,3 +1,4 @@
+using ActorLab.Agent;
 using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Controller;
@@ -28,6 +29,13 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
     /// <summary>How the nodes saw each other at the end of a run that failed, if it gets a report.</summary>
     private string? _views;
 
+    /// <summary>When the storm began, in microseconds on the world's clock.</summary>
+    private long BeganInWorld => run.Began.Ticks / TimeSpan.TicksPerMicrosecond;
+
+    /// <summary>Each process's part of the record of messages; none unless the run is traced. Read it after the run.</summary>
+    private List<NodeSteps> Processes =>
+        field ??= [.. (run.World.Acts?.StepReaders ?? []).Select(read => AgentJson.Read<NodeSteps>(read(BeganInWorld)))];
+
     public StormOutcome Do()
     {
         var trouble = run.Hosts.Run(Play);
@@ -38,6 +46,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
             Storm = record.Verdict == VerdictKind.Holds && run.Job.Report is null ? null : storm,
             Rows = _rows,
             Answers = _answers,
+            Messages = run.Job.Inspection == Inspection.Messages ? Processes : [],
         };
     }
 
@@ -129,7 +138,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         };
         if (run.World.Acts is { } acts)
         {
-            story.Follow(acts, run.Began);
+            story.Follow(new SimulatedRecord(Processes), acts, BeganInWorld);
         }
 
         _rows = story.Rows(recording.Logs, noReturn?.At);
@@ -141,7 +150,9 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         ];
         record = record with { Simulation = record.Simulation! with { Story = [.. lines.OfType<string>()] } };
         var picture = story.PictureOf($"{record.Name}, seed {record.Seed}", _rows);
-        var stage = _stage?.Frames() is [_, ..] frames ? StageReport.Of(frames, story, _rows, result.Sentence) : ReportPart.Empty;
+        var stage = _stage?.Frames() is [_, ..] frames
+            ? StageReport.Of(frames, Processes, story, _rows, result.Sentence)
+            : ReportPart.Empty;
         return TestFolder.Keep(record, storm.Plan, new TestPage(record, result, recording.Logs, picture.Events.IsEmpty ? null : picture)
         {
             Opening = ReportPart.Join(stage, StoryReport.Of(_rows, noReturn)),

@@ -18,6 +18,9 @@ internal static class CallWords
         "RelationalDatabaseFacadeExtensions", "Stream", "FileStream", "TextWriter", "StreamWriter",
     ];
 
+    /// <summary>What has happened, as a clause without its subject.</summary>
+    public static string Of(Act act) => act.Call is { } call ? Of(act.Text, call) : act.Text;
+
     /// <summary>Such as <c>calls StringGetAsync("hits-1") [Redis GET] -> 8</c>.</summary>
     /// <param name="name">The method that is called, or the request.</param>
     /// <param name="call">Its values.</param>

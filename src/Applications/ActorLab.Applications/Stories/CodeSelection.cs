@@ -40,7 +40,7 @@ internal static class CodeSelection
         var repeats = new Dictionary<Act, int>();
         var removed = new HashSet<Act>();
         var groups = acts.Where(act => IsOfCode(act) && act.Operation is not null)
-            .GroupBy(act => (act.Operation, act.Node, act.Source, ActWords.TextOf(act)));
+            .GroupBy(act => (act.Operation, act.Node, act.Source, CallWords.Of(act)));
         foreach (var alike in groups.Where(one => one.Count() > MaxAlike))
         {
             repeats[alike.First()] = alike.Count() - 1;
@@ -52,5 +52,5 @@ internal static class CodeSelection
     }
 
     private static IEnumerable<Act> Changes(List<Act> line) =>
-        line.Where((act, place) => place == 0 || ActWords.TextOf(act) != ActWords.TextOf(line[place - 1]));
+        line.Where((act, place) => place == 0 || CallWords.Of(act) != CallWords.Of(line[place - 1]));
 }

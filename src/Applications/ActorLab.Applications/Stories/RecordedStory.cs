@@ -53,12 +53,11 @@ internal sealed class RecordedStory
     public bool IsOfCluster => _isOfInstances || _result.Failure?.Name == AppJudges.WholeCluster;
 
     /// <summary>Null unless the run was traced.</summary>
-    public ActSelection? Acts { get; private set; }
+    public TraceSelection? Trace { get; private set; }
 
-    /// <param name="acts">Those of the whole run.</param>
-    /// <param name="began">When the storm began, on their clock.</param>
-    public void Follow(Seeded.ActLog acts, TimeSpan began) =>
-        Acts = new ActSelection(ThrowSelection.Apply(acts.All), began, _culprits, Until);
+    /// <inheritdoc cref="TraceSelection(SimulatedRecord, Seeded.ActLog, long, IEnumerable{HistoryOperation}, long)"/>
+    public void Follow(SimulatedRecord record, Seeded.ActLog log, long began) =>
+        Trace = new TraceSelection(record, log, began, _culprits, Until);
 
     /// <param name="logs">The warnings about the events of the actors that take part are told.</param>
     /// <param name="noReturn">The time of the step to mark; null for none.</param>
@@ -66,7 +65,7 @@ internal sealed class RecordedStory
     {
         var rows = _culprits.Select(RowOf)
             .Concat(_events.Where(IsTold).Select(RowOf))
-            .Concat(Acts is null ? [] : new ActWords(Acts).Rows())
+            .Concat(Trace is null ? [] : new TraceRows(Trace).Rows())
             .Concat(Warnings(logs))
             .Where(row => row.At <= Until).OrderBy(row => row.At).ToList();
         if (rows.FindLastIndex(row => row.At < noReturn) is >= 0 and var marked)
@@ -91,16 +90,16 @@ internal sealed class RecordedStory
     /// <param name="rows">It opens on the marked one, or else on the first mishap.</param>
     public Picture PictureOf(string title, List<StoryRow> rows)
     {
-        var operations = Acts is null ? _result.History.Operations.Where(one => one.InvokedAt <= _time).Union(_culprits) : _culprits;
+        var operations = Trace is null ? _result.History.Operations.Where(one => one.InvokedAt <= _time).Union(_culprits) : _culprits;
         var ofClients = operations.SelectMany(one => new RunEvent[]
         {
             new(_began + one.InvokedAt, one.Client.Node.Name, TraceKind.Operation, Culprits.CallOf(one)),
             new(_began + (one.CompletedAt ?? one.InvokedAt), one.Client.Node.Name, TraceKind.Note, Culprits.EndOf(one)),
         });
         var drawn = _events.Where(one => one.At >= _began && (IsTold(one) || one.Where == SqlStory.Lane || one.Peer == SqlStory.Lane
-            || (Acts is null && one.At - _began <= _time)));
-        var all = ofClients.Concat(drawn).Concat(Acts is null ? [] : new ActEvents(Acts, _began).Events());
-        var picture = RunPicture.Of(title, all.Where(one => one.At - _began - AfterMicros <= Until), _began, ActEvents.LaneOf);
+            || (Trace is null && one.At - _began <= _time)));
+        var all = ofClients.Concat(drawn).Concat(Trace is null ? [] : new TraceEvents(Trace, _began).Events());
+        var picture = RunPicture.Of(title, all.Where(one => one.At - _began - AfterMicros <= Until), _began, TraceEvents.LaneOf);
         if (_result.Failure is not { } failure || picture.Events.IsEmpty)
         {
             return picture;
@@ -116,7 +115,7 @@ internal sealed class RecordedStory
             {
                 Mark = row is null ? null : mark,
             },
-            IsExcerpt = Acts is not null,
+            IsExcerpt = Trace is not null,
         };
     }
 
@@ -137,9 +136,9 @@ internal sealed class RecordedStory
         return new(operation.InvokedAt, text) { Action = new StageAction(node, $"a client {asks}", []) };
     }
 
-    private IEnumerable<StoryRow> SetUpRows() => Acts is null || _result.Failure is not { } failure
+    private IEnumerable<StoryRow> SetUpRows() => Trace is null || _result.Failure is not { } failure
         ? []
-        : new SetUpSelection(Acts, failure) { NamedNumbers = _namedNumbers, HasDowning = HasDowning }.Rows();
+        : new SetUpSelection(Trace, failure) { NamedNumbers = _namedNumbers, HasDowning = HasDowning }.Rows();
 
     private StoryRow RowOf(RunEvent one) => new(one.At - _began, $"{one.What}{StoryRow.TextOf(one.Sources)}") { Sources = one.Sources };
 
@@ -165,14 +164,14 @@ internal sealed class RecordedStory
     /// <summary>The start or the end of the actor that a finding names, even before the storm.</summary>
     private bool IsSubject(RunEvent one) => one.Actor is { } actor && actor == _result.Failure?.Actor;
 
-    /// <summary>Without acts, an actor is known only by being named like a culprit's key.</summary>
-    private bool IsAboutCulprit(RunEvent one) => Acts is null && one.Actor?.Split('/')[^1] is { } name
+    /// <summary>Without a record, an actor is known only by being named like a culprit's key.</summary>
+    private bool IsAboutCulprit(RunEvent one) => Trace is null && one.Actor?.Split('/')[^1] is { } name
         && _culprits.Select(AppJudges.KeyOf).Any(key => key == name || key == $"{name}-0");
 
     private IEnumerable<StoryRow> Warnings(IEnumerable<LogLine> logs)
     {
-        var ids = (Acts?.Told ?? []).Select(act => act.Detail).OfType<Seeded.ActDetail.Recovered>()
-            .Select(recovery => $"[{recovery.PersistenceId}]").ToHashSet();
+        var ids = (Trace?.Told ?? []).Where(item => item.Taken?.Journal?.Outcome == Agent.JournalOutcome.Recovered)
+            .Select(item => $"[{item.Taken!.PersistenceId}]").ToHashSet();
         return logs.Where(line => line.At >= _began && line.Level is "warn" or "error" && ids.Any(line.Text.Contains))
             .Where(line => line.Text.Contains("persistenceId", StringComparison.OrdinalIgnoreCase)).Take(MaxWarnings)
             .Select(line => line with { Text = Secrets.Shorten(InOneLine(line.Text), 240) })

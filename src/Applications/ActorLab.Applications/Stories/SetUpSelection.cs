@@ -1,3 +1,4 @@
+using ActorLab.Agent;
 using ActorLab.Inspection;
 using ActorLab.Seeded;
 using ActorLab.Workbench;
@@ -5,9 +6,9 @@ using ActorLab.Workbench;
 namespace ActorLab.Applications;
 
 /// <summary>Picks the lines of a program's set-up that a story gives reason to doubt.</summary>
-/// <param name="acts">Those of the story.</param>
+/// <param name="trace">What the story tells.</param>
 /// <param name="failure">What has broken.</param>
-internal sealed class SetUpSelection(ActSelection acts, RunFinding failure)
+internal sealed class SetUpSelection(TraceSelection trace, RunFinding failure)
 {
     /// <summary>The numbers in the verdict, such as that of a missing order.</summary>
     public required string[] NamedNumbers { get; init; }
@@ -17,9 +18,9 @@ internal sealed class SetUpSelection(ActSelection acts, RunFinding failure)
 
     /// <summary>All nodes run the same lines, so each is told once.</summary>
     public IEnumerable<StoryRow> Rows() =>
-        from act in acts.All.Where(one => one.Detail is ActDetail.SetUp setUp && IsDoubted(setUp.Topic)).DistinctBy(one => one.Text)
-        let text = $"  {ActWords.SubjectOf(act)} on {act.Node} {Secrets.Shorten(act.Text, 200)}{StoryRow.TextOf(act.Sources)}"
-        select new StoryRow(acts.TimeOf(act), text) { Sources = act.Sources };
+        from item in trace.All.Where(one => one.Act?.Topic is { } topic && IsDoubted(topic)).DistinctBy(one => one.Act!.Text)
+        let text = $"  {TraceRows.SubjectOf(item)} on {item.Node} {Secrets.Shorten(item.Act!.Text, 200)}{StoryRow.TextOf(item.Sources)}"
+        select new StoryRow(item.At, text) { Sources = item.Sources };
 
     private bool IsDoubted(SetUpTopic topic)
     {
@@ -28,14 +29,16 @@ internal sealed class SetUpSelection(ActSelection acts, RunFinding failure)
         {
             SetUpTopic.Seeds => isSplit && !HasDowning,
             SetUpTopic.Downing => isSplit && HasDowning,
-            SetUpTopic.Journal => acts.Told.Any(MissesStoredEvent),
-            _ => failure.Evidence is null && acts.Told.Any(PersistsNamedEvent),
+            SetUpTopic.Journal => trace.Told.Any(MissesStoredEvent),
+            _ => failure.Evidence is null && trace.Told.Any(PersistsNamedEvent),
         };
     }
 
-    private bool MissesStoredEvent(Act act) => act.Detail is ActDetail.Recovered recovery && acts.Told.Any(earlier =>
-        earlier.Actor == act.Actor && earlier.At < act.At
-        && earlier.Detail is ActDetail.Stored stored && stored.EventNumber > (recovery.Snapshot ?? 0) + recovery.Replayed);
+    private bool MissesStoredEvent(TraceItem item) => item.Taken?.Journal is { Outcome: JournalOutcome.Recovered } recovery
+        && trace.Told.Any(earlier => earlier.Actor == item.Actor && earlier.At < item.At
+            && earlier.Taken?.Journal is { Outcome: JournalOutcome.Stored } stored
+            && stored.Number > recovery.Snapshot + recovery.Replayed);
 
-    private bool PersistsNamedEvent(Act act) => act.Kind == ActKind.Persist && act.Text.Split(' ', ',').Intersect(NamedNumbers).Any();
+    private bool PersistsNamedEvent(TraceItem item) =>
+        item.Sent is { } hop && hop.Is(HopTraits.Write) && hop.Message.Text.Split(' ', ',').Intersect(NamedNumbers).Any();
 }

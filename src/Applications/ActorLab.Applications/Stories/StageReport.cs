@@ -1,3 +1,4 @@
+using ActorLab.Agent;
 using ActorLab.Core;
 using ActorLab.Seeded;
 using ActorLab.Workbench;
@@ -10,23 +11,34 @@ internal static class StageReport
     private static readonly WebBundler Bundler = new(WebFiles.Read);
     private static readonly DataPage Page = new(Bundler.Style("failure/main.css"), Bundler.Script("failure/main.js"));
 
-    public static ReportPart Of(IReadOnlyList<Frame> frames, RecordedStory story, IReadOnlyList<StoryRow> trace, string verdict)
+    /// <param name="frames">The cluster, at each line of the trace and between them.</param>
+    /// <param name="processes">The steps that the story was told from.</param>
+    /// <param name="story">Of the failure.</param>
+    /// <param name="trace">Its lines.</param>
+    /// <param name="verdict">The last line.</param>
+    public static ReportPart Of(
+        IReadOnlyList<Frame> frames, IReadOnlyList<NodeSteps> processes, RecordedStory story, IReadOnlyList<StoryRow> trace, string verdict)
     {
         var excerpts = SourceExcerpt.Of(trace);
         var rows = trace.Append(new StoryRow(frames[^1].Now, $"verdict: {verdict}") { IsMishap = true }).ToList();
-        var scenes = story.Acts is { } acts ? StoryScene.Of(rows, new StorySteps(acts, frames)) : null;
+        var record = new SimulatedRecord([.. processes.Select(new MaskedSteps().Of)]);
+        var told = rows.SelectMany(row => row.Action?.Items ?? []).Where(item => item.Step is not null).Select(item => item.StepsSoFar - 1);
+        var scenes = new ReportScenes(record);
         var data = new
         {
             Frames = frames,
-            OpensOnActors = !story.IsOfCluster && rows.Exists(row => row.Action?.Acts.Count > 0),
+            Scenes = frames.Select(frame => scenes.AtTime(frame.Now)),
+            Messages = new ReportMessages(record, [.. told], frames[^1].Now),
+            OpensOnActors = !story.IsOfCluster && rows.Exists(row => row.Action?.Items.Count > 0),
             Files = excerpts.Select(excerpt => new { Name = Caller.FileName(excerpt.Path), excerpt.Lines }),
-            Rows = rows.Select((row, place) => new
+            Rows = rows.Select(row => new
             {
                 row.At,
                 row.Text,
                 row.IsMishap,
                 row.IsMarked,
-                Scene = scenes?[place],
+                IsAction = row.Action is not null,
+                Scene = scenes.AtRow(row),
                 Sources = row.Sources.Select(line => new { File = excerpts.FindIndex(excerpt => excerpt.Path == line.File), line.Line }),
             }),
         };

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using ActorLab.Seeded;
 
 namespace ActorLab.Applications;
@@ -18,8 +17,7 @@ public sealed record StoryRow(long At, string Text)
     public bool IsMarked { get; init; }
 
     /// <summary>Null for a line about the cluster, a server or the set-up. It stays in the process of its run.</summary>
-    [JsonIgnore]
-    public StageAction? Action { get; init; }
+    internal StageAction? Action { get; init; }
 
     public string Time => $"{At / 1e6:0.00} s";
 
@@ -32,6 +30,6 @@ public sealed record StoryRow(long At, string Text)
 /// <summary>What an actor, a method or a client does in a line of the trace.</summary>
 /// <param name="Node">Where it happened.</param>
 /// <param name="Text">A clause, for a line that has no message to draw.</param>
-/// <param name="Acts">The line's own act, and then those that are folded into it. A client's call has none.</param>
+/// <param name="Items">The line's own step or act, and then those that are folded into it. A client's call has none.</param>
 /// <param name="Remark">What became of the line's message or event; null if there is nothing to add.</param>
-public sealed record StageAction(string Node, string Text, IReadOnlyList<Act> Acts, string? Remark = null);
+internal sealed record StageAction(string Node, string Text, IReadOnlyList<TraceItem> Items, string? Remark = null);

@@ -3,7 +3,7 @@ using ActorLab.Agent;
 namespace ActorLab.Inspection;
 
 /// <summary>Puts the steps of the record into words.</summary>
-public static class HopWords
+public static partial class HopWords
 {
     /// <summary>Whether a message has come to nothing at this step, or an actor has failed.</summary>
     public static bool IsTrouble(MessageStep step) =>

@@ -5,74 +5,22 @@ using ActorLab.Workbench;
 
 namespace ActorLab.Inspection;
 
-/// <summary>The record of a run, as its readers get it.</summary>
-/// <param name="Stretches">Of its steps, the oldest first.</param>
-/// <param name="State">The actors at its end.</param>
-/// <param name="LifeOf">Tells what a node is doing then.</param>
-/// <param name="Now">That time.</param>
-public sealed record MessageRecord(IReadOnlyList<MessageStep[]> Stretches, ActorsState State, Func<string, NodeState> LifeOf, long Now)
-{
-    /// <summary>What it cannot see; null if it has every message.</summary>
-    public string? Remark { get; init; }
-
-    public (string Text, Tone Tone) EndingOf(RequestTrail trail) =>
-        new TrailEnding(trail, State, LifeOf, Now) { IsPartial = Remark is not null }.Tell();
-
-    public TrailFrame FrameOf(RequestTrail trail, bool withAkka, MessageStep? current) =>
-        TrailDiagram.Of(trail, EndingOf(trail), withAkka, current);
-
-    /// <summary>The steps that a reader may want to find, the newest first.</summary>
-    /// <param name="words">What its sentence or its message must have; empty for any.</param>
-    /// <param name="which">What kind of steps.</param>
-    public IEnumerable<RecordLine> Find(string words, WantedSteps which)
-    {
-        for (var stretch = Stretches.Count - 1; stretch >= 0; stretch--)
-        {
-            for (var place = Stretches[stretch].Length - 1; place >= 0; place--)
-            {
-                var step = Stretches[stretch][place];
-                if (Is(step, which) && HopWords.LineOf(step) is var line && HasAll($"{line.Text} {step.Hop?.Message.Text}", words))
-                {
-                    yield return line with { Moment = stretch, Step = place };
-                }
-            }
-        }
-    }
-
-    public static bool HasAll(string text, string words) =>
-        words.Split(' ', StringSplitOptions.RemoveEmptyEntries).All(word => text.Contains(word, StringComparison.OrdinalIgnoreCase));
-
-    private static bool Is(MessageStep step, WantedSteps which)
-    {
-        var isOwn = step.Hop?.Is(HopTraits.Own) ?? step.Actor.Kind is PlaceKind.Own or PlaceKind.Code;
-        return which switch
-        {
-            WantedSteps.Requests => isOwn && step.What == HopEvent.Sent && step.Hop!.Is(HopTraits.Question),
-            WantedSteps.Troubles => isOwn && HopWords.IsTrouble(step),
-            WantedSteps.Akka when !isOwn => step.What is HopEvent.Sent or HopEvent.Lost,
-            _ => isOwn && step.What is not (HopEvent.Arrived or HopEvent.Taken or HopEvent.Flowed),
-        };
-    }
-}
-
-public enum WantedSteps
-{
-    /// <summary>Those of the program's own messages and actors.</summary>
-    Own,
-    Requests,
-
-    /// <summary>Those at which a message has come to nothing.</summary>
-    Troubles,
-
-    /// <summary>Akka's own messages too.</summary>
-    Akka,
-}
-
-/// <summary>The commands of <c>message</c> that read, on processes and in a browser alike.</summary>
+/// <summary>The commands that read the record of messages: in the tab, on the simulated machine and on processes alike.</summary>
 /// <param name="read">Gives the record.</param>
 /// <param name="nameOf">Names a time.</param>
 public sealed class MessageQueries(Func<CancellationToken, Task<MessageRecord>> read, Func<long, string> nameOf)
 {
+    private const int MaxActors = 20;
+
+    /// <summary>For the palette <c>actor</c>.</summary>
+    public Command Fields => FaultSyntax.Reading(
+        "actor fields basket-1", "Shows the fields of one of the program's actors after its last message, on every node where it lives.",
+        Parameter.Text("actor", "its path, its name or its class", 1_000)) with
+    {
+        Handler = ShowFields,
+    };
+
+    /// <summary>For the palette <c>message</c>.</summary>
     public Command[] All =>
     [
         FaultSyntax.Reading(
@@ -85,6 +33,32 @@ public sealed class MessageQueries(Func<CancellationToken, Task<MessageRecord>> 
             Parameter.Integer("number", "of any of its messages").Between(1, int.MaxValue),
             Parameter.Flag("akka", "with Akka's own messages")) with { Handler = Follow },
     ];
+
+    private static bool IsNamed(ActorPlace place, string name) => place.Type == name
+        || Uri.UnescapeDataString(place.Path).EndsWith($"/{name.Trim('/')}", StringComparison.Ordinal);
+
+    private async Task ShowFields(CommandContext c, CancellationToken cancellationToken)
+    {
+        var record = await read(cancellationToken).ConfigureAwait(false);
+        var name = c.Text("actor");
+        var actors = record.State.Actors.Values
+            .Where(actor => actor is { Glimpse: not null, HasStopped: false } && IsNamed(actor.Place, name))
+            .OrderBy(actor => actor.Place.Node, StringComparer.Ordinal).ThenBy(actor => actor.Place.Id).ToList();
+        if (actors.Count == 0)
+        {
+            throw new CommandFailed(
+                $"No actor {SafeText.Shorten(name, 100)} of the program's lives at this time. actor hierarchy lists those that do.");
+        }
+
+        var rows = from actor in actors.Take(MaxActors)
+                   from field in actor.Glimpse!.Fields.WholeFields.DefaultIfEmpty((Name: "", Text: "It has no fields."))
+                   select new Cell[] { actor.Place.Node, Cell.Strong(actor.Place.Title()), field.Name, field.Text };
+        c.Table(["node", "actor", "field", "value"], rows);
+        if (actors.Count > MaxActors)
+        {
+            c.Line($"These are {MaxActors} of {actors.Count:N0} actors. Name one to see it.", Tone.Dim);
+        }
+    }
 
     private async Task List(CommandContext c, CancellationToken cancellationToken)
     {

@@ -166,34 +166,12 @@ public sealed class RequestTrail
         }
     }
 
-    /// <summary>The record does not list what a process takes with it.</summary>
     private void EndNode(MessageStep end)
     {
-        var node = end.Actor.Node;
-        HasAskerEnded |= First.From.Node == node && Answer is null && GaveUp is null;
-        foreach (var last in Ends.ToList())
+        HasAskerEnded |= First.From.Node == end.Actor.Node && Answer is null && GaveUp is null;
+        foreach (var loss in Ends.Select(last => Whereabouts.LossAt(last, end)).OfType<MessageStep>().ToList())
         {
-            var hop = last.Hop!;
-            var holder = last.What is HopEvent.Sent or HopEvent.Delayed or HopEvent.Held or HopEvent.Released ? hop.To : last.Actor;
-            var loss = last.What switch
-            {
-                HopEvent.Sent when hop.Is(HopTraits.Write) => "before the journal had answered",
-                HopEvent.Sent when !hop.Is(HopTraits.Remote) => $"with it in the mailbox of {holder.Name}",
-                HopEvent.Sent or HopEvent.Delayed or HopEvent.Held or HopEvent.Released => "before it had arrived",
-                HopEvent.Arrived => $"with it in the mailbox of {holder.Name}",
-                HopEvent.Stashed => $"with it in the stash of {holder.Name}",
-                HopEvent.Buffered => $"with it in the buffer of {holder.Name}",
-                HopEvent.Awaited => $"while {holder.Name} was handling it",
-                _ => null,
-            };
-            if (end.Text is { } unread && holder.Node == node && (loss is not null || last.What == HopEvent.Taken))
-            {
-                Add(new MessageStep(end.At, HopEvent.Unseen, holder, hop) { Text = unread }, hop);
-            }
-            else if (loss is not null && holder.Node == node)
-            {
-                Add(new MessageStep(end.At, HopEvent.Lost, holder, hop) { Text = $"{node} has ended {loss}" }, hop);
-            }
+            Add(loss, loss.Hop!);
         }
     }
 }

@@ -6,15 +6,10 @@ namespace ActorLab.Inspection;
 
 /// <summary>Says what became of a request: its answer, or where it has stopped and why. It says so if the record has no reason.</summary>
 /// <param name="trail">The request.</param>
-/// <param name="state">The actors at the end of the record.</param>
-/// <param name="lifeOf">Tells what a node is doing then.</param>
-/// <param name="now">That time.</param>
-internal sealed class TrailEnding(RequestTrail trail, ActorsState state, Func<string, NodeState> lifeOf, long now)
+/// <param name="whereabouts">At the end of the record.</param>
+internal sealed class TrailEnding(RequestTrail trail, Whereabouts whereabouts)
 {
     private const int MaxReasons = 2;
-
-    /// <summary>A packet that no fault strikes takes far less.</summary>
-    private const long UsualTripMicros = 1_000_000;
 
     /// <summary>Whether the record may lack messages, as that of real processes does.</summary>
     public bool IsPartial { get; init; }
@@ -35,7 +30,8 @@ internal sealed class TrailEnding(RequestTrail trail, ActorsState state, Func<st
                 + $"{Span(late.At - gaveUp.At)} after that.{LongestWait()}", Tone.Bad);
         }
 
-        var stuck = trail.Ends.Select(step => (Step: step, Sentence: WhereStuck(step))).Where(end => end.Sentence is not null).ToList();
+        var stuck = trail.Ends.Select(step => (Step: step, Sentence: whereabouts.SentenceOf(step)))
+            .Where(end => end.Sentence is not null).ToList();
         var reasons = string.Join(' ', stuck.Take(MaxReasons).Reverse().Select(end => end.Sentence));
         var more = trail.IsCutShort ? " It has caused more messages than are followed." : "";
         var tone = trail.GaveUp is not null || stuck.Exists(end => IsTrouble(end.Step)) ? Tone.Bad : Tone.Warn;
@@ -63,52 +59,6 @@ internal sealed class TrailEnding(RequestTrail trail, ActorsState state, Func<st
         // A message that was not followed may have been lost.
         var why = stuck.Count > 0 ? reasons : trail.IsCutShort ? "The reason is not known." : WhoHasItLast();
         return ($"{lead} {why}{more}", tone);
-    }
-
-    /// <returns>Null if that message has been dealt with.</returns>
-    private string? WhereStuck(MessageStep last)
-    {
-        var hop = last.Hop!;
-        var message = LabelOf(hop);
-        return last.What switch
-        {
-            HopEvent.Sent when hop.Is(HopTraits.Write) => $"{hop.From.Name} waits for the journal to {hop.Message.Label}.",
-            HopEvent.Sent when hop.To.Kind == PlaceKind.Journal => null,
-            HopEvent.Sent or HopEvent.Released or HopEvent.Delayed when hop.Is(HopTraits.Remote) => WhyUnderWay(last, hop),
-            HopEvent.Sent => InMailbox(hop, hop.To),
-            HopEvent.Arrived => InMailbox(hop, last.Actor),
-            HopEvent.Taken when last.Actor.Kind == PlaceKind.Own => $"{NameOf(last.Actor)} has not returned from its handler of {message}.",
-            HopEvent.Awaited => $"{NameOf(last.Actor)} still awaits a task in its handler of {message}.",
-            HopEvent.Stashed when last.Text is { } until => $"{message} is in the stash of {NameOf(last.Actor)} {until}.",
-            HopEvent.Stashed => $"{NameOf(last.Actor)} has stashed {message}, and has not unstashed it.",
-            HopEvent.Buffered => $"{message} is buffered in {NameOf(last.Actor)}, because {WhyBuffered(last.Actor)}.",
-            HopEvent.Held or HopEvent.Unseen => SentenceOf(last),
-            _ => IsTrouble(last) ? SentenceOf(last) : null,
-        };
-    }
-
-    private string WhyUnderWay(MessageStep last, Hop hop)
-    {
-        var left = $"{LabelOf(hop)} has left {hop.From.Node} for {hop.To.Node}";
-        var ahead = state.Remote.Find(remote => remote.IsHeld && remote.Hop.Id < hop.Id && MessageMoves.AreInOrder(remote.Hop, hop));
-        return lifeOf(hop.To.Node) switch
-        {
-            _ when ahead is not null => $"{left}, and waits behind {LabelOf(ahead.Hop)}, which is held.",
-            NodeState.Down => $"{left}, which is down.",
-            NodeState.Paused => $"{left}, which is paused.",
-            _ when lifeOf(hop.From.Node) == NodeState.Paused => $"{LabelOf(hop)} is on its way from {hop.From.Node}, which is paused.",
-            _ when last.What == HopEvent.Delayed => $"{left}, and the link delays it.",
-            _ when now - last.At < UsualTripMicros => $"{left}, and is on its way.",
-            _ => $"{left}, and has not arrived. The reason is not known.",
-        };
-    }
-
-    private string InMailbox(Hop hop, ActorPlace holder)
-    {
-        var why = state.Actors.GetValueOrDefault(holder.Id)?.Awaits?.Hop is { } earlier
-            ? $", which awaits a task in its handler of {LabelOf(earlier)}"
-            : lifeOf(holder.Node) == NodeState.Paused ? $", and {holder.Node} is paused" : "";
-        return $"{LabelOf(hop)} is in the mailbox of {NameOf(holder)}{why}.";
     }
 
     private string WhoHasItLast() => trail.Ends.FirstOrDefault(step => step.Actor.Kind != PlaceKind.Journal) is { } last

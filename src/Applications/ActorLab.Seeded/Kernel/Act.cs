@@ -1,17 +1,15 @@
 namespace ActorLab.Seeded;
 
+// What the user's methods do is a list of acts. What actors do is in the agent's record of messages, whose types are not shared between
+// a program and the lab. The two are joined through their causes: an act of the kind Message stands for a hop of that record.
+
 public enum ActKind
 {
     /// <summary>A client's operation begins. It has no cause.</summary>
     Operation,
-    Send,
 
-    /// <summary>A handler begins, or an answer reaches code that has asked. Its cause is the sending.</summary>
-    Receive,
-    Persist,
-
-    /// <summary>An actor hears that its event is stored, or that it is not.</summary>
-    Confirmation,
+    /// <summary>It stands for a hop in a chain of causes, and has nothing else to say.</summary>
+    Message,
 
     /// <summary>The user's code calls a library.</summary>
     Call,
@@ -25,11 +23,20 @@ public enum ActKind
     /// <summary>Code outside the actors throws. The code may be a library's, which catches the exception again.</summary>
     Throw,
 
-    /// <summary>An actor starts, recovers, throws or stops.</summary>
-    Life,
+    /// <summary>A stream fails, or a background service returns after an exception.</summary>
+    End,
 
     /// <summary>The user's code makes a choice for the whole run, such as that of its journal.</summary>
     SetUp,
+}
+
+/// <summary>What a program chooses for a whole run.</summary>
+public enum SetUpTopic
+{
+    Seeds,
+    Downing,
+    Journal,
+    Query,
 }
 
 /// <summary>A line of the user's code.</summary>
@@ -44,19 +51,25 @@ public sealed record SourceLine(string File, int Line)
     public override string ToString() => $"{Caller.FileName(File)}:{Line}";
 }
 
-/// <summary>Something that a program has done, with its cause.</summary>
+/// <summary>Something that a program's code has done, with its cause.</summary>
 /// <param name="kind">What it is.</param>
-/// <param name="text">A message or an event, or else a clause.</param>
-public sealed class Act(ActKind kind, string text)
+/// <param name="text">A clause, or the name of what is called.</param>
+/// <param name="cause">Null if it is not known.</param>
+public sealed class Act(ActKind kind, string text, Act? cause = null)
 {
-    public ActKind Kind => kind;
+    private readonly Act? _operation = cause?.Operation;
+    private readonly Act? _request = cause?.Request;
 
-    /// <summary>Of a confirmation or an event in an actor's life, which have no text: what happened. Of a set-up: its topic.</summary>
-    public ActDetail? Detail { get; init; }
+    public ActKind Kind => kind;
 
     public string Text { get; set; } = text;
 
+    public Act? Cause { get; } = cause;
+
     public TimeSpan At { get; } = World.Current.Now;
+
+    /// <summary>How many steps the record of messages had by then.</summary>
+    public int Order { get; } = World.Current.Acts?.Steps ?? 0;
 
     public string Node { get; } = World.Current.Process.Name;
 
@@ -66,8 +79,11 @@ public sealed class Act(ActKind kind, string text)
     /// <summary>Of code outside the actors: the user's method, such as <c>Hits.Add</c>. Empty if it is not known.</summary>
     public string Method { get; set; } = "";
 
-    /// <summary>Of a call or an entry: its values. The act's text is then the name of what is called.</summary>
+    /// <summary>Of a call or an entry: its values.</summary>
     public CallValues? Call { get; init; }
+
+    /// <summary>Of a set-up: what is chosen.</summary>
+    public SetUpTopic? Topic { get; init; }
 
     /// <summary>Null if no code of the user's was running.</summary>
     public SourceLine? Source { get; set; }
@@ -81,59 +97,15 @@ public sealed class Act(ActKind kind, string text)
     /// <summary>Those of <see cref="Source"/> and <see cref="CalledFrom"/> that it has.</summary>
     public IReadOnlyList<SourceLine> Sources => [.. new[] { Source, CalledFrom }.OfType<SourceLine>()];
 
-    /// <summary>Null if it is not known.</summary>
-    public Act? Cause { get; init; }
+    /// <summary>The id of the hop that it stands for, or else of the last one that has led to it; 0 if none has.</summary>
+    public int Hop { get; init; } = cause?.Hop ?? 0;
 
     /// <summary>The operation that has led to it; null if none has.</summary>
-    public Act? Operation => kind == ActKind.Operation ? this : field ??= Cause?.Operation;
+    public Act? Operation => kind == ActKind.Operation ? this : _operation;
 
     /// <summary>The last HTTP request that has led to it; null if none has.</summary>
-    public Act? Request => Call is { IsRequest: true } ? this : field ??= Cause?.Request;
+    public Act? Request => Call is { IsRequest: true } ? this : _request;
 
     /// <summary>Of a throw: whether its <see cref="Request"/> had no answer yet, so that it is the server's and not the client's.</summary>
     public bool IsWithinRequest { get; init; }
-
-    /// <summary>Of a sending: whom the code has named. Of an event: its journal.</summary>
-    public string Target { get; set; } = "";
-
-    /// <summary>Of a sending: whether the code waits for an answer.</summary>
-    public bool IsQuestion { get; init; }
-
-    /// <summary>Of a sending: whether it goes to code that has asked.</summary>
-    public bool IsAnswer { get; init; }
-
-    /// <summary>Of a sending or an event: where it got stuck, as a clause. Null once it has been handled or confirmed.</summary>
-    public Func<string>? Fate { get; set; }
-
-    /// <summary>Of a sending: the node for which it has last left a process. Null if it has stayed in its own.</summary>
-    public string? LeftFor { get; set; }
-
-    /// <summary>Of an answer's receipt: the sending of the question.</summary>
-    public Act? Question { get; init; }
-}
-
-/// <summary>The acts of all processes of a run, in their order. Adding to it takes no step and draws no dice.</summary>
-public sealed class ActLog
-{
-    private const int MaxKept = 200_000;
-
-    private readonly List<Act> _all = [];
-
-    public IReadOnlyList<Act> All => _all;
-
-    /// <summary>The messages that have left for another process, each with what its receiver knows it by.</summary>
-    public List<(Act Sending, string Type, string Sender, string Recipient)> InFlight { get; } = [];
-
-    /// <summary>From this time on, the first handler of the user's stops in the debugger. Null for none.</summary>
-    public TimeSpan? BreaksAt { get; set; }
-
-    public Act Add(Act act)
-    {
-        if (_all.Count < MaxKept)
-        {
-            _all.Add(act);
-        }
-
-        return act;
-    }
 }

@@ -8,6 +8,11 @@ public interface IProbeListener
     /// <param name="arguments">The first is <c>this</c>.</param>
     void Enters(string method, object?[] arguments);
 
+    /// <summary>A probed method of a library returns.</summary>
+    /// <param name="method">Its name.</param>
+    /// <param name="values">Its arguments, of which the first is <c>this</c>, and then its result if it has one.</param>
+    void Leaves(string method, object?[] values);
+
     /// <summary>A method of the user's that could be a handler begins.</summary>
     /// <returns>Whether it should stop in the debugger.</returns>
     bool Enters(SourceLine line);

@@ -17,6 +17,9 @@ internal static class Probes
     /// <summary>For the start of a library's method.</summary>
     public static string NameOf(string method) => $"{Mark}{method}";
 
+    /// <summary>For the return of a library's method.</summary>
+    public static string NameOfExit(string method) => $"{Mark}{Mark}{method}";
+
     public static string NameOf(ProbeSite site) => $"{Mark}{site}";
 
     public static bool IsOne(string? name) => name is [Mark, ..];
@@ -45,7 +48,7 @@ internal static class Probes
         }
     }
 
-    /// <summary>A library's method has begun, or the user's code has collected the values for a follower.</summary>
+    /// <summary>A library's method has begun or returns, or the user's code has collected the values for a follower.</summary>
     public static void Hear(string name, object?[] values)
     {
         if (Listener is not { } listener)
@@ -61,6 +64,9 @@ internal static class Probes
                 break;
             case Result:
                 (values[0] as ProbeFollower)?.Returns?.Invoke(values[1..]);
+                break;
+            case [Mark, Mark, .. var method]:
+                listener.Leaves(method, values);
                 break;
             default:
                 listener.Enters(name[1..], values);

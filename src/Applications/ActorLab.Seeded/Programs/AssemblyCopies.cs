@@ -17,7 +17,7 @@ namespace ActorLab.Seeded;
 public sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, string cache, Action<string> remark)
 {
     /// <summary>Raise it when rewriting gives something else for the same assembly and plan.</summary>
-    public const int Revision = 6;
+    public const int Revision = 7;
 
     private readonly Dictionary<string, string> _copies = [];
     private readonly HashSet<string> _underWay = [];

@@ -15,8 +15,26 @@ internal sealed class ProbeCode(ModuleDefinition module)
     private readonly MethodReference _set = module.ImportReference(typeof(AppContext).GetMethod(nameof(AppContext.SetData)));
     private readonly MethodReference _break = module.ImportReference(typeof(Debugger).GetMethod(nameof(Debugger.Break)));
 
-    public void AddToLibrary(MethodDefinition method) => Surround(
+    public void AddEntry(MethodDefinition method) => Surround(
         method.Body, method.Body.Instructions[0], Set(Probes.NameOf(method.Name), [[Create(OpCodes.Ldarg_0)], .. ArgumentsOf(method)]), []);
+
+    public void AddExits(MethodDefinition method)
+    {
+        var body = method.Body;
+        var result = method.ReturnType.MetadataType == MetadataType.Void ? null : NewVariable(body, module.TypeSystem.Object);
+        foreach (var exit in body.Instructions.Where(instruction => instruction.OpCode == OpCodes.Ret).ToList())
+        {
+            List<Instruction> keepsResult = [];
+            List<List<Instruction>> values = [[Create(OpCodes.Ldarg_0)], .. ArgumentsOf(method)];
+            if (result is not null)
+            {
+                keepsResult = [.. Boxed(method.ReturnType, Create(OpCodes.Dup)), Create(OpCodes.Stloc, result)];
+                values.Add([Create(OpCodes.Ldloc, result)]);
+            }
+
+            Surround(body, exit, [.. keepsResult, .. Set(Probes.NameOfExit(method.Name), values)], []);
+        }
+    }
 
     public void AddToUsers(MethodDefinition method, List<(Instruction At, ProbeSite Site)> sites)
     {

@@ -14,21 +14,24 @@ public sealed record Callee(string Namespace, string Type, string Name, bool IsA
 /// <summary>Where the copies of a traced program's assemblies get <see cref="Probes"/>.</summary>
 /// <param name="Libraries">The names of the packages that get any.</param>
 /// <param name="Entries">Their methods that report their start, as <c>Namespace.Type.Method</c>.</param>
+/// <param name="Exits">Those that report their return.</param>
 /// <param name="IsProbedCall">Whether the user's calls of a method are reported.</param>
-public sealed record ProbePlan(IReadOnlyList<string> Libraries, IReadOnlyList<string> Entries, Func<Callee, bool> IsProbedCall)
+public sealed record ProbePlan(
+    IReadOnlyList<string> Libraries, IReadOnlyList<string> Entries, IReadOnlyList<string> Exits, Func<Callee, bool> IsProbedCall)
 {
     public bool AddToLibrary(ModuleDefinition module)
     {
-        var methods = from entry in Entries
-                      let dot = entry.LastIndexOf('.')
-                      from method in module.GetType(entry[..dot])?.Methods ?? []
-                      where method.Name == entry[(dot + 1)..] && method is { HasBody: true, IsStatic: false }
-                      select method;
         var code = new ProbeCode(module);
-        foreach (var method in methods)
+        foreach (var method in MethodsIn(module, Entries))
         {
             method.Body.SimplifyMacros();
-            code.AddToLibrary(method);
+            code.AddEntry(method);
+        }
+
+        foreach (var method in MethodsIn(module, Exits))
+        {
+            method.Body.SimplifyMacros();
+            code.AddExits(method);
         }
 
         return true;
@@ -51,4 +54,11 @@ public sealed record ProbePlan(IReadOnlyList<string> Libraries, IReadOnlyList<st
 
         return module.HasSymbols;
     }
+
+    private static IEnumerable<MethodDefinition> MethodsIn(ModuleDefinition module, IEnumerable<string> names) =>
+        from name in names
+        let dot = name.LastIndexOf('.')
+        from method in module.GetType(name[..dot])?.Methods ?? []
+        where method.Name == name[(dot + 1)..] && method is { HasBody: true, IsStatic: false }
+        select method;
 }

@@ -36,7 +36,7 @@ public sealed class ClusterConsole
                 OnCluster(AkkaSyntax.Join, MembershipCommands.Join), OnCluster(AkkaSyntax.DownUnreachable, MembershipCommands.DownLost),
             ]),
             inspector.Sharding,
-            inspector.Actor,
+            InspectorPalettes.With(inspector.Actor, [MessageCommands.QueriesAt(now).Fields]),
             inspector.Remote,
             new Palette("node", FaultSyntax.NodeSummary,
             [

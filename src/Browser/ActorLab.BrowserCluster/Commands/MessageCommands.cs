@@ -28,7 +28,7 @@ internal sealed class MessageCommands(ClusterMoment now, Func<LiveCluster> reach
 
     public Palette Palette => new("message", "Follow the program's messages, hold or drop those between nodes, or strike one write.",
     [
-        .. new MessageQueries(_ => Task.FromResult(now.Record), ClusterMoment.ExactNameOf).All,
+        .. QueriesAt(now).All,
         FaultSyntax.Of(
             "message step", "Lets the nodes run until the program has handled a message, for half a second at most.",
             Parameter.Integer("count", "how many such steps").Between(1, MaxCount).Or(1)).Doing(_ => { }),
@@ -45,6 +45,8 @@ internal sealed class MessageCommands(ClusterMoment now, Func<LiveCluster> reach
             Parameter.Duration("by", "the delay").Between(TimeSpan.FromMilliseconds(1), LinkRule.LongestDelay), Writer)
             .Doing(c => StrikeWrite(c, new JournalFault(c.Duration("by"), Fails: false, KillPoint.None), "will be confirmed late")),
     ]);
+
+    public static MessageQueries QueriesAt(ClusterMoment now) => new(_ => Task.FromResult(now.Record), ClusterMoment.ExactNameOf);
 
     private static HopPattern PatternOf(CommandContext c)
     {

@@ -30,7 +30,7 @@ public static class ClusterFrames
             Play = frame.Play! with
             {
                 Name = step is null ? run.Now.Name : ClusterMoment.ExactNameOf(step.At),
-                Lines = step?.After is { File: { } file, Line: var line } ? [new SourceLine(file, line)] : [],
+                Lines = step?.Source is var (file, line) ? [new SourceLine(file, line)] : [],
             },
         };
     }

@@ -113,7 +113,7 @@ internal sealed class ProgramCamera(Reel reel, Dictionary<string, string> origin
         // The page skips a picture whose saved run is that of the one before, so each gets a move of its own.
         var play = new PlayFrame(0, 0, moment.Name, 0, [moment.Name], new SavedFrame(setup, [[$"{++_count}"]], 0, null))
         {
-            Lines = turn?.Step.After is { File: { } file, Line: var line } ? [new SourceLine(file, line)] : [],
+            Lines = turn?.Step.Source is var (file, line) ? [new SourceLine(file, line)] : [],
         };
         var frame = new Frame(moment.Time, Array.ConvertAll(moment.Akka.Nodes, node => new NodeFrame(node.Name, node.Life)), [], [])
         {

@@ -42,7 +42,8 @@ function excerptOf({ name, lines }, line, isCaller) {
 export function sourceOf(run, files) {
   const text = make("div", { "class": "source scroll", "tabindex": 0, "data-empty": "This step has no line of your source to show." });
   run.frames.add(() => {
-    const sources = run.rows[run.moment.row]?.sources ?? [];
+    const row = run.rows[run.moment.row];
+    const sources = row && (!run.step || run.step.line.at === row.at) ? row.sources : [];
     update(text, sources, () => sources.map(({ file, line }, depth) => files[file] && excerptOf(files[file], line, depth > 0)));
     centre(text, text.querySelector("mark"));
   });

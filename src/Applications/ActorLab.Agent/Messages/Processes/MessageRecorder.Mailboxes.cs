@@ -18,6 +18,15 @@ public sealed partial class MessageRecorder
     /// <summary>Gets the steps of the program's messages and actors; null unless this is a real process.</summary>
     public StepOutbox? Outbox { get; init; }
 
+    /// <summary>See <see cref="NodeStep.Promise"/>.</summary>
+    /// <param name="hop">That has just been sent.</param>
+    /// <param name="to">The receiver of its <c>Tell</c>.</param>
+    /// <param name="sender">The sender of its <c>Tell</c>.</param>
+    public static string? PromiseIn(Hop hop, IActorRef to, IActorRef? sender) =>
+        hop.Is(HopTraits.Remote) && to.Path.Parent?.Name == "temp" ? $"{hop.To.Node} {to.Path.Name}"
+        : hop.Is(HopTraits.Question) ? $"{hop.From.Node} {sender!.Path.Name}"
+        : null;
+
     public void Export(MessageStep step)
     {
         if (step.Hop?.Is(HopTraits.Own) ?? (step.What == HopEvent.Stopped || step.Actor.Kind == PlaceKind.Own))
@@ -186,7 +195,7 @@ public sealed partial class MessageRecorder
             return null;
         }
 
-        sent.Promise = hop.Is(HopTraits.Question) ? $"{host.Node} {sender!.Path.Name}" : null;
+        sent.Promise = PromiseIn(hop, to, sender);
         return sent;
     }
 

@@ -67,14 +67,9 @@ public sealed partial class MessageRecorder
         if (receiver.Path.Name != "endpointManager" || Running(Thread)?.Kind == PlaceKind.Plumbing
             || AkkaInternals.RemoteMessage.Peek(envelope.Message) is not ({ } message and not ISystemMessage)
             || Inspected.RemoteRecipient.Peek(envelope.Message) is not IActorRef to
-            || Tells(to, message, envelope.Sender) is not { Step.Hop: { } hop } sent)
+            || Tells(to, message, envelope.Sender) is not { Step.Hop: { } hop })
         {
             return;
-        }
-
-        if (to.Path.Parent?.Name == "temp")
-        {
-            sent.Promise = $"{hop.To.Node} {to.Path.Name}";
         }
 
         if (_departures.Count == MaxUnderWay)
@@ -196,7 +191,7 @@ public sealed partial class MessageRecorder
         var peer = Inspected.EndpointPeer.Peek(InstanceOf(reader)) is Address address ? host.NodeOf(address) : "another node";
         var target = receiver?.Place ?? question?.Hop.From ?? PlaceOf(to, message, isRemote: false);
         var traits = isOwn ? HopTraits.Remote | HopTraits.Own : HopTraits.Remote;
-        return new Hop(++_lastHop, 0, Reported.Now, UnseenOn(peer), target, _glimpses.Of(content), traits)
+        return new Hop(NextHop(), 0, Reported.Now, UnseenOn(peer), target, _glimpses.Of(content), traits)
         {
             Answers = question?.Hop.Id ?? 0,
         };

@@ -106,7 +106,7 @@ internal sealed class ProcessMessages : IRecordedHost, IMessageWatch
         }
 
         var (steps, places) = StepOutbox.InWords(taken.Steps);
-        return new NodeSteps(_node.Config.Incarnation, taken.Skipped, taken.UpTo, steps, places, _failure);
+        return new NodeSteps(_node.Config.Node, _node.Config.Incarnation, taken.Skipped, taken.UpTo, steps, places, _failure);
     }
 
     public string NodeOf(ActorSystem system) => _node.Config.Node;
@@ -115,8 +115,7 @@ internal sealed class ProcessMessages : IRecordedHost, IMessageWatch
 
     public bool IsOfProgram(Assembly assembly) => CurrentProcess.IsOfProgram(assembly);
 
-    public string? WhyUnreachable(string from, string to) =>
-        _node.Links.All.Any(link => link.Name == to && (link.IsMute || link.IsDeaf)) ? $"the link between {from} and {to} is cut" : null;
+    public string? WhyUnreachable(string from, string to) => _node.Links.WhyUnreachable(to);
 
     private void Hear(ExtendedActorSystem system, object published)
     {

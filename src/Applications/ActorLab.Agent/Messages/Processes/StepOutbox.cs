@@ -7,6 +7,9 @@ public sealed record OutgoingStep(MessageStep Step, long Packet, bool IsNotice)
 {
     /// <inheritdoc cref="NodeStep.Promise"/>
     public string? Promise { get; set; }
+
+    /// <inheritdoc cref="NodeStep.Order"/>
+    public int Order { get; init; }
 }
 
 /// <summary>The steps of a process that the lab has not read yet. If the lab falls behind, the oldest go.</summary>
@@ -28,22 +31,27 @@ public sealed class StepOutbox
         NodeStep StepOf(OutgoingStep sent)
         {
             var step = sent.Step;
-            var fields = step.After?.Fields.Fields.ToList();
+            var fields = step.After?.Fields;
             return new NodeStep(step.At, sent.IsNotice ? null : step.What, IdOf(step.Actor), step.Hop?.Id ?? 0)
             {
                 New = step is { What: HopEvent.Sent or HopEvent.Arrived, Hop: { } hop } ? HopOf(hop) : null,
                 Text = step.Text,
                 Packet = sent.Packet,
                 Promise = sent.Promise,
-                Names = fields?.Select(field => field.Name).ToArray(),
-                Values = fields?.Select(field => field.Text).ToArray(),
+                Fields = fields?.Fields.Zip(fields.WholeFields, (few, all) => new NodeField(few.Name, few.Text, all.Text)).ToArray(),
+                Source = step.Source,
+                Order = sent.Order,
                 Behaviour = step.After?.Behaviour,
             };
         }
 
         NodeHop HopOf(Hop hop) => new(
             hop.Id, hop.Cause, IdOf(hop.From), IdOf(hop.To), hop.Traits, hop.Answers,
-            hop.Message.Type, hop.Message.Label, hop.Message.Text);
+            hop.Message.Type, hop.Message.Label, hop.Message.Text)
+        {
+            PersistenceId = hop.PersistenceId,
+            Journal = hop.Journal,
+        };
 
         int IdOf(ActorPlace place)
         {

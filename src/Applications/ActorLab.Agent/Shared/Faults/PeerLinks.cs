@@ -30,6 +30,10 @@ public sealed class PeerLinks(string self, Dictionary<string, int> ports, Func<s
     /// <summary>Turns a port that a program has chosen itself into the port by which the lab knows that node.</summary>
     public Func<int?, int?> LabPortOf { get; init; } = port => port;
 
+    /// <returns>A clause; null unless the link to that node is cut.</returns>
+    public string? WhyUnreachable(string peer) =>
+        All.Any(link => link.Name == peer && (link.IsMute || link.IsDeaf)) ? $"the link between {self} and {peer} is cut" : null;
+
     public PeerLink? At(string? host, int? port) => isOfNode(host, port) ? At(port) : null;
 
     public PeerLink? At(int? port) => LabPortOf(port) == ports[self] ? _own : _byPort.GetValueOrDefault(LabPortOf(port) ?? 0);

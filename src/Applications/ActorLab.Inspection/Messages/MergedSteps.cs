@@ -1,12 +1,13 @@
 using ActorLab.Agent;
 
-namespace ActorLab.Lab;
+namespace ActorLab.Inspection;
 
 /// <summary>
 /// Makes one record of the steps of several processes, which it gets in the order of their times. It gives actors and hops new ids, and
-/// joins the hop that has left in a packet to the one that was read from it. Not safe for several threads.
+/// joins the hop that has left in a packet to the one that was read from it. Simulated processes share their hops' ids, and need
+/// no such join. Not safe for several threads.
 /// </summary>
-internal sealed class MergedSteps
+public sealed class MergedSteps
 {
     private const string EndedUnread = "has ended, and its last steps could not be read";
 
@@ -17,7 +18,7 @@ internal sealed class MergedSteps
     private readonly RecentMap<(string Node, long Packet), List<Hop>> _underWay = new();
 
     /// <summary>When a packet was read that no known hop had left in. A node that was paused tells of its hops late.</summary>
-    private readonly RecentMap<(string Node, long Packet), long> _unclaimed = new();
+    private readonly RecentMap<(string Node, long Packet), long?> _unclaimed = new();
     private readonly Dictionary<string, long> _endedAt = [];
     private readonly List<MessageStep> _steps = [];
     private int _lastPlace;
@@ -62,7 +63,7 @@ internal sealed class MergedSteps
         var hop = step switch
         {
             { What: HopEvent.Sent, New: { } sent } => Send(feed, step, sent),
-            { What: HopEvent.Arrived, New: { } read } => TakePacket(feed.Node, step) ?? Send(feed, step, read),
+            { What: HopEvent.Arrived, New: { } read } => feed.Hops.Find(step.Hop) ?? TakePacket(feed.Node, step) ?? Send(feed, step, read),
             { Hop: 0, Packet: not 0 } => TakePacket(feed.Node, step),
             _ => feed.Hops.Find(step.Hop),
         };
@@ -87,19 +88,33 @@ internal sealed class MergedSteps
             _underWay.Find((hop!.To.Node, step.Packet))?.Remove(hop);
         }
 
-        var fields = step.Names is null ? null : new Glimpse(actor.Type, step.Names, [.. step.Values!]);
-        var after = fields is null ? null : new ActorGlimpse(fields, step.Behaviour, null, 0);
-        _steps.Add(new MessageStep(step.At, what, step.Hop == 0 ? hop?.To ?? actor : actor, hop) { Text = step.Text, After = after });
+        if (what == HopEvent.NodeEnded)
+        {
+            _endedAt[feed.Node] = step.At;
+        }
+
+        _steps.Add(new MessageStep(step.At, what, step.Hop == 0 ? hop?.To ?? actor : actor, hop)
+        {
+            Text = step.Text,
+            After = step.Fields is { } fields ? new ActorGlimpse(GlimpseOf(actor, fields), step.Behaviour) : null,
+            Source = step.Source,
+        });
     }
+
+    public ActorPlace CodeOn(string node) => PlaceAt(node, "", "code", PlaceKind.Code, findsActor: false);
 
     /// <param name="node">Whose process has ended.</param>
     /// <param name="at">Up to when its steps were read.</param>
     public void End(string node, long at)
     {
         _endedAt[node] = at;
-        var code = PlaceAt(node, "", "code", PlaceKind.Code, findsActor: false);
-        _steps.Add(new MessageStep(at, HopEvent.NodeEnded, code, null) { Text = $"{node} {EndedUnread}" });
+        _steps.Add(new MessageStep(at, HopEvent.NodeEnded, CodeOn(node), null) { Text = $"{node} {EndedUnread}" });
     }
+
+    private static Glimpse GlimpseOf(ActorPlace actor, NodeField[] fields) => new(
+        actor.Type, [.. fields.Select(field => field.Name)], [.. fields.Select(field => Glimpse.Worded("", field.Label, field.Text))]);
+
+    private bool HasEndedSince(string node, long at) => _endedAt.TryGetValue(node, out var end) && at <= end;
 
     private ActorPlace PlaceAt(string node, string path, string name, PlaceKind kind, bool findsActor)
     {
@@ -124,7 +139,7 @@ internal sealed class MergedSteps
         // A promise's name is used again by its node's next process.
         var isQuestion = (sent.Traits & HopTraits.Question) != 0;
         var question = isQuestion || step.Promise is null ? feed.Hops.Find(sent.Answers) : _questions.Find(step.Promise);
-        if (question is not null && question.At <= _endedAt.GetValueOrDefault(question.From.Node))
+        if (question is not null && HasEndedSince(question.From.Node, question.At))
         {
             question = null;
         }
@@ -134,6 +149,8 @@ internal sealed class MergedSteps
         var hop = new Hop(++_lastHop, feed.Hops.Find(sent.Cause)?.Id ?? 0, step.At, from, receiver ?? to, message, sent.Traits)
         {
             Answers = question?.Id ?? 0,
+            PersistenceId = sent.PersistenceId,
+            Journal = sent.Journal,
         };
         if (isQuestion && step.Promise is { } promise)
         {
@@ -171,7 +188,7 @@ internal sealed class MergedSteps
     private Hop? TakePacket(string node, NodeStep step)
     {
         var hops = _underWay.Find((node, step.Packet));
-        hops?.RemoveAll(hop => hop.At <= _endedAt.GetValueOrDefault(node));
+        hops?.RemoveAll(hop => HasEndedSince(node, hop.At));
         if (hops is not [var first, ..])
         {
             _unclaimed.Set((node, step.Packet), step.At);
@@ -184,7 +201,7 @@ internal sealed class MergedSteps
 }
 
 /// <summary>What the lab keeps about the record of one process.</summary>
-internal sealed class StepFeed(string node, long incarnation)
+public sealed class StepFeed(string node, long incarnation)
 {
     public string Node => node;
 
@@ -202,11 +219,12 @@ internal sealed class StepFeed(string node, long incarnation)
     /// <summary>By the process's own ids.</summary>
     public RecentMap<int, ActorPlace> Places { get; } = new();
 
-    public RecentMap<int, Hop> Hops { get; } = new();
+    /// <summary>The same. Simulated processes share it.</summary>
+    public RecentMap<int, Hop> Hops { get; init; } = new();
 }
 
 /// <summary>A dictionary that forgets the entries that were set longest ago.</summary>
-internal sealed class RecentMap<TKey, TValue>
+public sealed class RecentMap<TKey, TValue>
     where TKey : notnull
 {
     private const int MinKept = 50_000;

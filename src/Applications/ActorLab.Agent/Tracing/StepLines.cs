@@ -1,0 +1,58 @@
+using System.Diagnostics;
+using System.Reflection;
+using ActorLab.Seeded;
+using Akka.Actor;
+
+namespace ActorLab.Agent;
+
+/// <summary>Finds the line of the user's code that belongs to a step. Some lines run before their step is written, and wait here.</summary>
+/// <param name="isUsers">Whether an assembly is of the user's own projects, or the description.</param>
+internal sealed class StepLines(Func<Assembly, bool> isUsers)
+{
+    /// <summary>Where the code has made the <c>Props</c> of each class of actor.</summary>
+    private readonly Dictionary<string, SourceLine> _props = [];
+
+    /// <summary>By the actor's id, its calls of <c>Persist</c> whose events it has not sent to its journal yet.</summary>
+    private readonly Dictionary<int, Queue<SourceLine>> _persists = [];
+
+    /// <summary>By the actor's path.</summary>
+    private readonly Dictionary<string, SourceLine?> _throws = [];
+
+    public void MakesProps(string type, SourceLine line) => _props[type] = line;
+
+    public void Persists(ActorPlace actor, SourceLine line)
+    {
+        _persists.TryAdd(actor.Id, []);
+        _persists[actor.Id].Enqueue(line);
+    }
+
+    public void Throws(ActorPath actor, StackTrace stack) => _throws[actor.ToStringWithoutAddress()] = FirstIn(stack);
+
+    /// <summary>Call it once for each step, as that is written.</summary>
+    /// <param name="step">Any.</param>
+    /// <param name="isOfOperation">Whether an operation has led to it. Only then is a line sought for one of Akka's own messages.</param>
+    public CodeLine? Of(MessageStep step, bool isOfOperation)
+    {
+        if (step.What is HopEvent.Restarted or HopEvent.Stopped)
+        {
+            _persists.Remove(step.Actor.Id);
+        }
+
+        var line = step switch
+        {
+            { What: HopEvent.Started } => _props.GetValueOrDefault(step.Actor.Type),
+            { What: HopEvent.Threw } => _throws.GetValueOrDefault(step.Actor.Path),
+            { What: HopEvent.Sent, Hop: { } write } when write.Is(HopTraits.Write) => NextPersistOf(step.Actor),
+            { What: HopEvent.Sent, Actor.Kind: PlaceKind.Own or PlaceKind.Code, Hop: { To.Kind: not PlaceKind.Journal } hop }
+                when !hop.Is(HopTraits.Timer) && (hop.Is(HopTraits.Own) || (isOfOperation && step.Actor.Kind == PlaceKind.Code)) =>
+                FirstIn(new StackTrace(fNeedFileInfo: true)),
+            _ => null,
+        };
+        return line is null ? null : new CodeLine(line.File, line.Line);
+    }
+
+    private SourceLine? NextPersistOf(ActorPlace actor) =>
+        _persists.TryGetValue(actor.Id, out var lines) && lines.TryDequeue(out var line) ? line : null;
+
+    private SourceLine? FirstIn(StackTrace stack) => Caller.LinesIn(stack, isUsers).FirstOrDefault();
+}
