@@ -106,7 +106,7 @@ public sealed class EditorTests
         var files = BuiltSite.Json($"sources/{sources}").AsObject().Where(file => file.Key.EndsWith(".cs", StringComparison.Ordinal))
             .ToDictionary(file => file.Key, file => $"{file.Value}");
 
-        Assert.All(files.Keys, path => Assert.Empty(Editor.Answer(RequestOf("diagnose", kind, files, path)).List("mistakes")));
+        Assert.All(files.Keys, path => Assert.Empty(AnswerTo(RequestOf("diagnose", kind, files, path)).List("mistakes")));
     }
 
     private static string InActor(string statement) => $$"""
@@ -133,8 +133,10 @@ public sealed class EditorTests
         var request = RequestOf(action, "program", files, "Program.cs");
         request["line"] = before.Length;
         request["column"] = before[^1].Length + 1;
-        return Editor.Answer(request);
+        return AnswerTo(request);
     }
+
+    private static JsonObject AnswerTo(JsonObject request) => Editor.Answer((EditorRequest)Requests.Read(request));
 
     private static JsonObject RequestOf(string action, string kind, Dictionary<string, string> files, string path) => new()
     {

@@ -199,7 +199,7 @@ public sealed class MaskingTests
 
     private static JsonObject Share(
         Dictionary<string, string> files, string[]? moves = null, Dictionary<string, bool>? typed = null, params string[] unmasked) =>
-        SharedRun.Answer(JsonSerializer.SerializeToNode(new { files, branches = new[] { moves ?? [] }, unmasked })!, typed: typed);
+        SharedRun.Answer(new PageRequest.Mask(files, [], [[.. moves ?? []]], [.. unmasked]), typed: typed);
 
     private static void RequireParses(string path, string text, string standIn)
     {

@@ -42,7 +42,7 @@ async function play(nodes, seconds) {
 
 /** @param {import("playwright-core").Page} page From the request for an earlier moment until it is laid out. */
 const lookBack = page => page.evaluate(async () => {
-  const { backend } = document.querySelector("akka-player");
+  const { backend } = document.querySelector("run-player[data-subject=akka]");
   const times = [];
   await backend.tryTo({ do: "stay" });
   for (let share = 0.99; share > 0; share -= 0.02) {

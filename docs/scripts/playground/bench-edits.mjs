@@ -7,7 +7,7 @@ const ROUNDS = Number(process.env.ROUNDS ?? 4);
 const LATER_EDITS = 3;
 const MILLIS_OF_TYPING = 10_000;
 const MILLIS_OF_READING = 3000;
-const STATUS = "akka-code [role=status]";
+const STATUS = "run-code [role=status]";
 
 const browser = await launch();
 const sites = { "this version": address, ...process.argv[3] && { "the other version": process.argv[3] } };
@@ -26,7 +26,7 @@ const newPage = () => browser.newPage({ viewport: { width: 1366, height: 768 } }
 /** @param {Page} page Runs on until the engine itself has a cluster that has answered requests. */
 async function untilServing(page) {
   await page.evaluate(() => {
-    const { backend } = document.querySelector("akka-player");
+    const { backend } = document.querySelector("run-player[data-subject=akka]");
     backend.pause();
     return backend.tryTo({ do: "go", time: 10e6 });
   });
@@ -35,7 +35,7 @@ async function untilServing(page) {
 
 /** @type {(page: Page, line: string, text: string, millis?: number) => Promise<void>} Adds text after a line, at once or key by key. */
 async function addAfter(page, line, text, millis) {
-  await page.click(`akka-code .view-line:has-text('${line}')`);
+  await page.click(`run-code .view-line:has-text('${line}')`);
   await page.keyboard.press("End");
   await page.keyboard.insertText("\n");
   if (millis) await page.keyboard.type(text, { delay: millis / text.length });
@@ -45,7 +45,7 @@ async function addAfter(page, line, text, millis) {
 
 /** @param {Page} page */
 async function run(page) {
-  await page.click("akka-code button:text-is('Run')");
+  await page.click("run-code button:text-is('Run')");
   await shows(page, STATUS, "Your version runs");
 }
 

@@ -10,10 +10,10 @@ const browser = await launch();
 const page = await browser.newPage();
 await page.goto(`${address}#akka`);
 await page.waitForSelector("akka-stage .node");
-await page.evaluate(() => document.querySelector("akka-player").backend.pause());
+await page.evaluate(() => document.querySelector("run-player[data-subject=akka]").backend.pause());
 
 /** @param {Record<string, unknown>} request */
-const ask = request => page.evaluate(sent => document.querySelector("akka-player").backend.ask(sent), request);
+const ask = request => page.evaluate(sent => document.querySelector("run-player[data-subject=akka]").backend.ask(sent), request);
 
 /** @type {(rate: number, recordsMessages: boolean) => Promise<unknown>} */
 const open = (rate, recordsMessages) => ask({ do: "open", recordsMessages, saved: { setup: { name: "akka", values: { rate } } } });
@@ -50,7 +50,7 @@ async function cost() {
 /** Steps the page itself, with the actors in view, until the browser has drawn each step. */
 async function crowd() {
   await page.evaluate(async () => {
-    const { backend } = document.querySelector("akka-player");
+    const { backend } = document.querySelector("run-player[data-subject=akka]");
     await backend.open({ setup: { name: "akka", values: { rate: 100, accounts: 1500 } }, branches: [["@60000000"]] });
     backend.pause();
     await backend.lookAtActors({});
@@ -58,11 +58,11 @@ async function crowd() {
   const times = [];
   for (let step = 0; step < 40; step++) {
     times.push(await timed(() => page.evaluate(async () => {
-      await document.querySelector("akka-player").backend.tryTo({ do: "next-message" });
+      await document.querySelector("run-player[data-subject=akka]").backend.tryTo({ do: "next-message" });
       await new Promise(requestAnimationFrame);
     })));
   }
-  const entities = await page.evaluate(() => document.querySelector("akka-player").backend.frame.akka.nodes
+  const entities = await page.evaluate(() => document.querySelector("run-player[data-subject=akka]").backend.frame.akka.nodes
     .flatMap(node => node.view.regions ?? []).flatMap(region => region.shards).reduce((sum, shard) => sum + shard.entities, 0));
   report(`"Next message" among ${entities} entities`, times);
 }
@@ -72,7 +72,7 @@ async function hour() {
   await open(4, true);
   await ask({ do: "go", time: 3600e6 });
   const { remark } = (await page.evaluate(async () => {
-    const { backend } = document.querySelector("akka-player");
+    const { backend } = document.querySelector("run-player[data-subject=akka]");
     await backend.lookAtActors({});
     return backend.frame.akka.actors;
   }));

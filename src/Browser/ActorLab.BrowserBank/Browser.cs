@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices.JavaScript;
 using System.Runtime.Versioning;
-using ActorLab.Playground;
 
 namespace ActorLab.BrowserBank;
 
@@ -11,7 +10,7 @@ internal static partial class Browser
     private static readonly ClusterEngine Engine = Start();
 
     [JSExport]
-    public static string Ask(string request) => Requests.Answer(request, Engine.Answer);
+    public static string Ask(string request) => Engine.Ask(request);
 
     private static ClusterEngine Start()
     {

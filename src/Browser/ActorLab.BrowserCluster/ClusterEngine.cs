@@ -38,45 +38,48 @@ public sealed class ClusterEngine(
 
     private ClusterRun Run => _run ?? throw new BadInput("No run is open.");
 
-    public object? Answer(JsonNode request) => request.Text("do") switch
+    public string Ask(string request) => Requests.Answer(request, Answer, typeof(ClusterPageRequest));
+
+    private object? Answer(EngineRequest request) => request switch
     {
-        "use" => Use(request),
-        "open" => Open(request),
-        "search" =>
-            new SearchReport(Run.Cursor.Search(request.Text("words"), Enum.Parse<WantedSteps>(request.Text("show"), ignoreCase: true))),
-        "settings" => Examine(request.TextOrNull("hocon")),
-        "mask" => SharedRun.Answer(request, SettingsToShare(request)?.Sources, Application.Typed),
-        "mask-texts" => SharedRun.MaskTexts(request),
-        "report" => new RunReport($"{Run.Now.TraceHash:x16}", Run.Now.Requests, [.. Run.Now.Path().SelectMany(moment => moment.News)]),
-        "command" => Obey(request),
-        "spec" => Application.ToSpec(Run, request),
-        "reply" => Run.Now.ReplyTo(request.Text("id")),
-        "lesson" => Learn(request),
-        var move => Move(move, request),
+        PageRequest.Use use => Use(use),
+        PageRequest.Open open => Open(open),
+        PageRequest.Command command => Execute(command),
+        FrameRequest move => Move(move),
+        PageRequest.Reply reply => Run.Now.ReplyTo(reply.Id),
+        PageRequest.Mask mask => SharedRun.Answer(mask, SettingsToShare(mask)?.Sources, Application.Typed),
+        PageRequest.MaskTexts picture => SharedRun.MaskTexts(picture),
+        PageRequest.Spec spec => Application.ToSpec(Run, spec),
+        PageRequest.Lesson lesson => Learn(lesson),
+        ClusterPageRequest.Search search => new SearchReport(Run.Cursor.Search(search.Words, search.Show)),
+        ClusterPageRequest.Settings settings => Examine(settings.Hocon),
+        ClusterPageRequest.Report =>
+            new RunReport($"{Run.Now.TraceHash:x16}", Run.Now.Requests, [.. Run.Now.Path().SelectMany(moment => moment.News)]),
+        _ => throw Requests.Unknown(request),
     };
 
     /// <summary>Says whose actors the next runs have: a reader's, or else the built-in ones.</summary>
-    private object? Use(JsonNode request)
+    private object? Use(PageRequest.Use request)
     {
-        var code = request.TextOrNull("assembly") is { } text ? Compiled.Parse(text) : null;
+        var code = request.Assembly is { } text ? Compiled.Parse(text) : null;
         _run = null;
         _program = code is null ? null : loadProgram!(code);
         return null;
     }
 
-    private object Learn(JsonNode request)
+    private object Learn(PageRequest.Lesson request)
     {
-        if (request["code"] is JsonObject code && _host is IRunsReadersCode host)
+        if (request.Code is { } code && _host is IRunsReadersCode host)
         {
-            host.Offer(code.Text("text"), code.Text("assembly"));
+            host.Offer(code.Text, code.Assembly);
         }
 
         return Lessons.Answer(request);
     }
 
     /// <summary>Until a program is compiled, the application is the built-in one, whose rules would drop the program's own keys.</summary>
-    private NodeSettings? SettingsToShare(JsonNode request) => request.TextOrNull("hocon") is not { } hocon ? null
-        : request.Flag("isOfProgram") && !Application.IsOwn ? new NodeSettings(hocon, new SettingRules { KeepsAddresses = true })
+    private NodeSettings? SettingsToShare(PageRequest.Mask request) => request.Hocon is not { } hocon ? null
+        : request.IsOfProgram && !Application.IsOwn ? new NodeSettings(hocon, new SettingRules { KeepsAddresses = true })
         : Application.SettingsOf(hocon);
 
     private SettingsReport Examine(string? hocon)
@@ -85,19 +88,14 @@ public sealed class ClusterEngine(
         return new SettingsReport(settings.ForLink, settings.Used, settings.Ignored);
     }
 
-    /// <summary>A request says what the page shows of the actors, if it shows them.</summary>
-    private static ActorsLook? LookOf(JsonNode request) => request["actors"] is JsonObject look
-        ? new(look.TextOrNull("node"), look.Count("actor") ?? 0, look.Count("follows") ?? 0, look.Flag("withAkka"))
-        : null;
-
-    private Frame Open(JsonNode request)
+    private Frame Open(PageRequest.Open request)
     {
-        var saved = request.Object("saved");
+        var saved = request.Saved;
         var branches = saved.List("branches").Select(moves => moves.Texts("A branch")).Take(ClusterRun.MaxBranches).ToList();
         var branch = saved.Count("branch") ?? 0;
         var at = saved.Count("at") ?? int.MaxValue;
         string? trouble = null;
-        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")), Application, report, request.Flag("recordsMessages", true));
+        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")), Application, report, request.RecordsMessages);
         foreach (var moves in branches)
         {
             Run.GoTo(0);
@@ -121,68 +119,71 @@ public sealed class ClusterEngine(
 
         Run.Choose(branch);
         Run.GoTo(at);
-        return ClusterFrames.Of(Run, LookOf(request)) with { About = ClusterFrames.About(Run), Trouble = trouble };
+        return ClusterFrames.Of(Run, request.Actors) with { About = ClusterFrames.About(Run), Trouble = trouble };
     }
 
-    private Frame Obey(JsonNode request)
+    private Frame Execute(PageRequest.Command command)
     {
-        var reply = Run.Obey(request.Text("line"));
+        var reply = Run.Obey(command.Line);
         var answer = reply == Run.Now.Reply ? Run.Now.ReplyTo(reply.Id) : Replies.Of(reply);
-        return ClusterFrames.Of(Run, LookOf(request)) with { Reply = answer };
+        return ClusterFrames.Of(Run, command.Actors) with { Reply = answer };
     }
 
-    private Frame Move(string move, JsonNode request)
+    private Frame Move(FrameRequest move)
     {
-        var look = LookOf(request);
+        var look = move.Actors ?? new();
         switch (move)
         {
-            case "next-message":
-                Run.Cursor.Next(look ?? new());
+            case ClusterPageRequest.NextMessage:
+                Run.Cursor.Next(look);
                 break;
-            case "previous-message":
-                Run.Cursor.Previous(look ?? new());
+            case ClusterPageRequest.PreviousMessage:
+                Run.Cursor.Previous(look);
                 break;
-            case "go-to-step":
-                Run.Cursor.GoTo(request.Count("moment") ?? 0, request.Count("step"));
+            case ClusterPageRequest.GoToStep(var moment, var step):
+                Run.Cursor.GoTo(moment, step);
                 break;
-            case "go-in-trail":
-                Run.Cursor.GoToStepOfTrail(look ?? new(), request.Count("step") ?? 0);
+            case ClusterPageRequest.GoInTrail(var step):
+                Run.Cursor.GoToStepOfTrail(look, step);
                 break;
-            case "stay":
+            case PageRequest.Stay:
                 break;
             default:
                 Run.Cursor.Clear();
-                MoveByMoments(move, request);
+                MoveByMoments(move);
                 break;
         }
 
-        return ClusterFrames.Of(Run, look);
+        return ClusterFrames.Of(Run, move.Actors);
     }
 
-    private void MoveByMoments(string move, JsonNode request)
+    private void MoveByMoments(FrameRequest move)
     {
         switch (move)
         {
-            case "next" or "step":
-                Advance(Math.Min(request.Count("count") ?? 1, MaxMomentsAtOnce));
+            case PageRequest.Next next:
+                Advance(Math.Min(next.Count, MaxMomentsAtOnce));
                 break;
-            case "back":
+            case PageRequest.Step:
+                Advance(1);
+                break;
+            case PageRequest.Back:
                 Run.GoTo(Run.Now.Number - 1);
                 break;
-            case "go" when request.Number("time") is { } time:
+            case PageRequest.Go { Time: { } time }:
                 Run.GoToTime(time);
                 break;
-            case "go":
-                Run.GoTo(request.Count("to") ?? 0);
+            case PageRequest.Go go:
+                Run.GoTo(go.To);
                 break;
-            case "branch":
-                Run.Choose(request.Count("number") ?? 0);
+            case PageRequest.Branch branch:
+                Run.Choose(branch.Number);
                 break;
-            case "take":
+            case PageRequest.Take:
                 Run.Take(ClusterRun.TimePasses);
                 break;
             default:
-                throw new FormatException($"The engine cannot {move}.");
+                throw Requests.Unknown(move);
         }
     }
 

@@ -60,7 +60,7 @@ internal sealed class ProgramApplication : IPageApplication
         return _program.Manifest is null ? [program] : [program, new ClientCommands(() => Run().Clients!).Palette];
     }
 
-    public JsonObject ToSpec(ClusterRun run, JsonNode request)
+    public JsonObject ToSpec(ClusterRun run, PageRequest.Spec request)
     {
         var played = (ProgramRun)run.Cluster.Application;
         var printed = played.IsArrangedByLab ? null : new PrintedRuns(run, cluster => [.. ((ProgramRun)cluster.Application).Processes]);

@@ -18,7 +18,7 @@ public sealed class Engine(Func<string, byte[]> read, Action<string> report)
     private readonly Valencies _valencies = new();
 
     /// <summary>By the name or alias of a scenario, the type that holds its algorithm. Only that algorithm is built.</summary>
-    private JsonObject _holders = [];
+    private Dictionary<string, string> _holders = [];
     private (CodeKind Kind, Assembly Assembly, string? Task)? _code;
     private EditorRequests? _editor;
     private LessonDesk? _lessons;
@@ -37,82 +37,84 @@ public sealed class Engine(Func<string, byte[]> read, Action<string> report)
 
     public string Ask(string request) => Requests.Answer(request, Answer);
 
-    private object? Answer(JsonNode request) => request.Text("do") switch
+    private object? Answer(EngineRequest request) => request switch
     {
-        "use" => Use(request),
-        "open" => Open(request.Object("saved")),
-        "take-over" => TakeOver(),
-        "read" => DroppedFile.Read(Convert.FromBase64String(request.Text("file")), AlgorithmsFor).ToFrame(),
-        "compare" => Comparison.Of(Run, Run.Tips[request.Count("one") ?? 0], Run.Tips[request.Count("other") ?? 0]),
-        "inspect" => Inspect(request.Text("actor")),
-        "draw" => new JsonObject { ["text"] = Encoding.UTF8.GetString(DiagramData.Of(new Drawing(Run.Draw()))) },
-        "schedule" => new JsonObject { ["text"] = TextOf(Steered.ToSchedule()) },
-        "spec" when IsWhole => RunSpec.Answer(Run, AlgorithmsFor(Run.Setup.Name), _holders, request),
-        "check" => Check(request),
-        "valency" => Colour(Setup.Read(request.Object("setup")), request.List("moves").Texts("A way")),
-        "hunt" => Hunt(Setup.Read(request.Object("setup"))),
-        "lesson" when IsWhole => Learn(request),
-        "read-lesson" when IsWhole => LessonSource.OfReader(request, AlgorithmsFor),
-        "compile" or "diagnose" or "analyze" or "complete" or "describe" or "hover" when IsWhole =>
-            (_editor ??= new EditorRequests(read)).Answer(request),
-        "mask" when IsWhole => SharedRun.Answer(request),
-        "mask-texts" when IsWhole => SharedRun.MaskTexts(request),
-        "grade" => _code is { Task: { } task } code ? Grading.Grade(task, code.Assembly, request.Count("part") ?? 0) : null,
-        "command" => Obey(request),
-        "reply" => Replies.At(Run.Now, request.Text("id")),
-        var move => Move(move, request),
+        PageRequest.Use use => Use(use),
+        PageRequest.Open open => Open(open.Saved),
+        PageRequest.TakeOver => TakeOver(),
+        PageRequest.Command command => Execute(command),
+        FrameRequest move => Move(move),
+        PageRequest.Reply reply => Replies.At(Run.Now, reply.Id),
+        PageRequest.Read dropped => DroppedFile.Read(Convert.FromBase64String(dropped.File), AlgorithmsFor).ToFrame(),
+        PageRequest.Compare(var one, var other) => Comparison.Of(Run, Run.Tips[one], Run.Tips[other]),
+        PageRequest.Inspect inspect => Inspect(inspect.Actor),
+        PageRequest.Draw => new JsonObject { ["text"] = Encoding.UTF8.GetString(DiagramData.Of(new Drawing(Run.Draw()))) },
+        PageRequest.Schedule => new JsonObject { ["text"] = TextOf(Steered.ToSchedule()) },
+        PageRequest.Check check => Check(check),
+        PageRequest.Valency valency => Colour(Setup.Read(valency.Setup), valency.Moves),
+        PageRequest.Hunt hunt => Hunt(Setup.Read(hunt.Setup)),
+        PageRequest.Grade grade => _code is { Task: { } task } code ? Grading.Grade(task, code.Assembly, grade.Part) : null,
+        _ when IsWhole => AnswerWithWholeEngine(request),
+        _ => throw Requests.Unknown(request),
     };
 
-    private Frame Move(string move, JsonNode request)
+    private object AnswerWithWholeEngine(EngineRequest request) => request switch
+    {
+        PageRequest.Spec spec => RunSpec.Answer(Run, AlgorithmsFor(Run.Setup.Name), _holders, spec),
+        PageRequest.Lesson lesson => Learn(lesson),
+        PageRequest.ReadLesson file => LessonSource.OfReader(file, AlgorithmsFor),
+        PageRequest.Mask mask => SharedRun.Answer(mask),
+        PageRequest.MaskTexts picture => SharedRun.MaskTexts(picture),
+        EditorRequest question => (_editor ??= new EditorRequests(read)).Answer(question),
+        _ => throw Requests.Unknown(request),
+    };
+
+    private Frame Move(FrameRequest move)
     {
         switch (move)
         {
-            case "next" when Run is WatchedRun watched:
+            case PageRequest.Next when Run is WatchedRun watched:
                 watched.TryNext();
                 break;
-            case "next" or "step":
+            case PageRequest.Next or PageRequest.Step:
                 Run.Step();
                 break;
-            case "stay":
+            case PageRequest.Stay:
                 break;
-            case "back":
+            case PageRequest.Back:
                 GoBack();
                 break;
-            case "go":
-                Run.GoTo(request.Count("to") ?? 0);
+            case PageRequest.Go go:
+                Run.GoTo(go.To);
                 break;
-            case "branch":
-                Run.Choose(request.Count("number") ?? 0);
+            case PageRequest.Branch branch:
+                Run.Choose(branch.Number);
                 break;
-            case "take":
-                Run.Take(request.Text("move"));
+            case PageRequest.Take take:
+                Run.Take(take.Move);
                 break;
-            case "add":
+            case PageRequest.Add way:
                 var at = Run.Now.Number;
-                request.List("moves").Texts("A way").ForEach(Run.Take);
+                way.Moves.ForEach(Run.Take);
                 Run.GoTo(at);
                 break;
             default:
-                throw new FormatException($"The engine cannot {move}.");
+                throw Requests.Unknown(move);
         }
 
-        return FrameFor(request);
+        return Frames.Now(move.Figures);
     }
 
-    /// <summary>A page that shows no figure saves the time of drawing them with <c>"figures": false</c>.</summary>
-    private Frame FrameFor(JsonNode request) => Frames.Now(request.Flag("figures", byDefault: true));
-
-    private Frame Obey(JsonNode request)
+    private Frame Execute(PageRequest.Command command)
     {
-        var line = request.Text("line");
-        var read = Commands.HelpFor(line, Run.Palettes) ?? (Run as WatchedRun)?.Read(line);
+        var read = Commands.HelpFor(command.Line, Run.Palettes) ?? (Run as WatchedRun)?.Read(command.Line);
         if (read is null)
         {
-            Run.Obey(line, request.Number("time") ?? 0);
+            Run.Obey(command.Line, command.Time);
         }
 
         var reply = read is null && Run.Now.Scene.ReplyId is { } id ? Replies.At(Run.Now, id) : Replies.Of(read ?? new Reply(""));
-        return FrameFor(request) with { Reply = reply };
+        return Frames.Now(command.Figures) with { Reply = reply };
     }
 
     private ActorDetails Inspect(string actor)
@@ -132,14 +134,11 @@ public sealed class Engine(Func<string, byte[]> read, Action<string> report)
         while (Run.Now is { Number: > 0, Scene.Told.Value.Count: 0 });
     }
 
-    /// <summary>Says which algorithms are meant from now on: the lab's, or those of a compiled assembly.</summary>
-    private JsonObject Use(JsonNode request)
+    private JsonObject Use(PageRequest.Use request)
     {
         _valencies.Forget();
-        _holders = request.Object("holders");
-        _code = request.TextOrNull("assembly") is { } assembly
-            ? (Holders.KindOf(request.Text("kind")), Compiled.Parse(assembly).Load(), request.TextOrNull("task"))
-            : null;
+        _holders = request.Holders;
+        _code = request is { Assembly: { } assembly, Kind: { } kind } ? (kind, Compiled.Parse(assembly).Load(), request.Task) : null;
         var own = _code is { Kind: not CodeKind.Classic } ? AlgorithmsFor("").All : [];
         var families = own.SelectMany(algorithm => algorithm.Families.Concat(algorithm.Mutants.Select(mutant => mutant.Family)));
         var models = own.SelectMany(algorithm => algorithm.Models);
@@ -154,7 +153,7 @@ public sealed class Engine(Func<string, byte[]> read, Action<string> report)
     {
         { Kind: CodeKind.Own } code => Holders.Own(code.Assembly),
         { Kind: CodeKind.Exercise } code => [Grading.AlgorithmOf(code.Task ?? "", code.Assembly)],
-        _ => _holders.TextOrNull(name.Split(':')[0]) is { } holder ? [Holders.Classic(holder, _code?.Assembly)] : [],
+        _ => _holders.TryGetValue(name.Split(':')[0], out var holder) ? [Holders.Classic(holder, _code?.Assembly)] : [],
     });
 
     private Frame Open(JsonNode json)
@@ -184,12 +183,12 @@ public sealed class Engine(Func<string, byte[]> read, Action<string> report)
         return frame;
     }
 
-    private JsonObject Check(JsonNode request)
+    private JsonObject Check(PageRequest.Check request)
     {
-        var setup = Setup.Read(request.Object("setup"));
-        var question = new Question(CheckerSetup.Of(AlgorithmsFor(setup.Name), setup), request.List("moves").Texts("A way"), Report);
-        var answer = request.TextOrNull("value") is { } value ? question.WayTo(value)
-            : request.Flag("values") ? question.WhichValues()
+        var setup = Setup.Read(request.Setup);
+        var question = new Question(CheckerSetup.Of(AlgorithmsFor(setup.Name), setup), request.Moves, Report);
+        var answer = request.Value is { } value ? question.WayTo(value)
+            : request.Values ? question.WhichValues()
             : question.CanItBreak();
         return new JsonObject
         {
@@ -202,7 +201,7 @@ public sealed class Engine(Func<string, byte[]> read, Action<string> report)
 
     private JsonObject Colour(Setup setup, List<string> moves) => _valencies.At(AlgorithmsFor(setup.Name), setup, moves, Report);
 
-    private object Learn(JsonNode request) =>
+    private object Learn(PageRequest.Lesson request) =>
         (_lessons ??= new LessonDesk((_, source) => new SimulatedLessonHost(source, AlgorithmsFor, report))).Answer(request);
 
     private JsonObject Hunt(Setup setup)

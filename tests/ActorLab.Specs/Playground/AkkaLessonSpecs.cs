@@ -23,9 +23,9 @@ public sealed class AkkaLessonSpecs
         Assert.False(await page.IsVisibleAsync(".tour [data-node=n1] .members"));
 
         await page.Press("Explore from here");
-        await page.Shows("akka-player [data-node=n1] [data-part=display]", "shows 5");
+        await page.Shows("run-player[data-subject=akka] [data-node=n1] [data-part=display]", "shows 5");
         await page.Press("Fields");
-        await page.Shows("akka-player [data-node=n1] .members");
+        await page.Shows("run-player[data-subject=akka] [data-node=n1] .members");
         var pending = (await page.AskEngine("""{"do": "command", "line": "bank ticket"}"""))["reply"]!;
         await page.AskEngine("""{"do": "next"}""");
         var reply = await page.AskEngine($$"""{"do": "reply", "id": "{{pending["id"]}}"}""");

@@ -9,7 +9,7 @@ namespace ActorLab.Specs.Playground;
 /// <summary>Drives the Akka cluster of a page without waiting for its clock.</summary>
 internal static class AkkaSteps
 {
-    private const string Backend = """document.querySelector("akka-player").backend""";
+    private const string Backend = """document.querySelector("run-player[data-subject=akka]").backend""";
 
     public const string Expected = "expected.txt";
 
@@ -37,11 +37,11 @@ internal static class AkkaSteps
             "dialog input[multiple]", new FilePayload { Name = $"{name}.zip", MimeType = "application/zip", Buffer = bytes.ToArray() });
         await page.WaitForFunctionAsync(
             """
-            name => document.querySelector("akka-code").work?.key.endsWith(`drop:${name}`)
-              && /runs\.|to its end|ended early|not compile|did not run/.test(document.querySelector("akka-code [role=status]").textContent)
+            name => document.querySelector("run-code").work?.key.endsWith(`drop:${name}`)
+              && /runs\.|to its end|ended early|not compile|did not run/.test(document.querySelector("run-code [role=status]").textContent)
             """,
             name);
-        await page.EvaluateAsync("""document.querySelector("akka-player").backend.pause()""");
+        await page.EvaluateAsync("""document.querySelector("run-player[data-subject=akka]").backend.pause()""");
     }
 
     public static IEnumerable<string> TextsIn(JsonNode? node) => node switch
@@ -90,7 +90,7 @@ internal static class AkkaSteps
     public static async Task RunWith(this IPage page, string file, string text, string with) => Assert.True(await page.EvaluateAsync<bool>(
         """
         ([file, text, replacement]) => {
-          const code = document.querySelector("akka-code");
+          const code = document.querySelector("run-code");
           code.work.change(file, code.work.originals[file].replace(text, replacement));
           return code.work.isChanged && code.run();
         }

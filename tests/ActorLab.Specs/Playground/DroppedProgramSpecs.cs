@@ -31,10 +31,10 @@ public sealed class DroppedProgramSpecs
         await page.ClickAsync(".editor .view-lines");
         await page.Keyboard.PressAsync("Control+a");
         await page.Keyboard.InsertTextAsync("""class Pasted { static void Main() => Console.WriteLine("Mine runs."); }""");
-        await page.ClickAsync("akka-code .primary");
+        await page.ClickAsync("run-code .primary");
         await page.Shows(Output, "Mine runs.");
         await page.Shows(".ending:not(.bad)", "exit code 0");
-        await page.Shows("akka-code [role=status]", "has run to its end");
+        await page.Shows("run-code [role=status]", "has run to its end");
 
         var other = await page.RunAndWaitForPopupAsync(() => page.EvaluateAsync("() => { open(location.href); }"));
         await other.Replace("Mine runs.", "Theirs runs.");

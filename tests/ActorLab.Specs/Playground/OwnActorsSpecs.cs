@@ -10,7 +10,7 @@ namespace ActorLab.Specs.Playground;
 /// <summary>A reader's own Akka.NET programs in the published playground.</summary>
 public sealed class OwnActorsSpecs
 {
-    private const string Status = "akka-code [role=status]";
+    private const string Status = "run-code [role=status]";
 
     private static readonly string Examples = Path.Combine(PageSpecs.Root, "docs", "examples", "Actors");
 
@@ -54,7 +54,7 @@ public sealed class OwnActorsSpecs
         await page.Shows("akka-puzzle", "is broken");
         await page.RunWith("App/Teller.cs", "BalanceOf", "Read");
         await page.Shows("akka-puzzle", "Not solved: AppTest.cs did not compile");
-        await page.EvaluateAsync("document.querySelector('akka-code').work.reset()");
+        await page.EvaluateAsync("document.querySelector('run-code').work.reset()");
         await page.RunWith("AppTest.cs", "keys: 6", "keys: 1");
         await page.Shows("akka-puzzle", "Not solved: AppTest.cs grades the puzzle");
         await page.EvaluateAsync("localStorage.clear(); sessionStorage.clear()");
@@ -113,7 +113,7 @@ public sealed class OwnActorsSpecs
         await page.Press("Add");
         await page.Replace("Akka.Actor", "Akka.Acter");
         await Run(page);
-        await page.Shows("akka-code .results", "Greeter.cs:1");
+        await page.Shows("run-code .results", "Greeter.cs:1");
         await page.Press("Reset…");
         await page.Press("Reset");
         await page.Shows(Status, "The lab's own version runs");
@@ -235,5 +235,5 @@ public sealed class OwnActorsSpecs
         await page.Replace("Apply(deposited);", "Apply(deposited); return;");
     }
 
-    private static Task Run(IPage page) => page.ClickAsync("akka-code .primary");
+    private static Task Run(IPage page) => page.ClickAsync("run-code .primary");
 }

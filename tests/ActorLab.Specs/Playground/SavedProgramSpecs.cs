@@ -47,7 +47,7 @@ public sealed class SavedProgramSpecs
         await page.Shows("dialog .warn", "Your last changes under Settings have not run");
 
         var other = await site.Open(link);
-        await other.ClickAsync("akka-code .primary");
+        await other.ClickAsync("run-code .primary");
         await other.Shows(Output, "Tokens: 20");
         await other.Shows(Output, "Signed in");
         Assert.Empty(site.Errors);
@@ -178,7 +178,7 @@ public sealed class SavedProgramSpecs
     {
         await WriteSettings(page, hocon);
         await page.ClickAsync("akka-settings .primary");
-        await page.WaitForFunctionAsync("""() => document.querySelector("akka-player").backend.saved?.setup.hocon""");
+        await page.WaitForFunctionAsync("""() => document.querySelector("run-player[data-subject=akka]").backend.saved?.setup.hocon""");
     }
 
     private static async Task TypeLine(IPage page, string line)

@@ -63,7 +63,7 @@ public sealed class ReleasedPlaygroundSpecs
     public async Task Each_link_leads_to_the_same_actors_and_nodes()
     {
         await using var site = await ServedSite.Start();
-        foreach (var (name, link) in Read(Newer, "links.json").Where(link => link.Key != "akka-code"))
+        foreach (var (name, link) in Read(Newer, "links.json").Where(link => link.Key != "run-code"))
         {
             var page = await site.Open($"{link!["fragment"]}");
             if (name.StartsWith("akka-", StringComparison.Ordinal))
@@ -100,10 +100,10 @@ public sealed class ReleasedPlaygroundSpecs
     public async Task Actors_without_a_Main_open_as_text_and_lead_to_todays_example()
     {
         await using var site = await ServedSite.Start();
-        var page = await site.Open($"{Read(Newer, "links.json")["akka-code"]!["fragment"]}");
+        var page = await site.Open($"{Read(Newer, "links.json")["run-code"]!["fragment"]}");
         await page.Shows(".editor", "class Account");
         await page.Shows(".earlier", "Copy them into today's version");
-        await Assertions.Expect(page.Locator("akka-code .primary")).ToBeHiddenAsync();
+        await Assertions.Expect(page.Locator("run-code .primary")).ToBeHiddenAsync();
         Assert.Equal(1055, (await page.DownloadFiles())["Account.cs"].Length);
         await page.ClickAsync(".earlier a");
         await page.Shows("[role=tab]", "AppTest.cs");

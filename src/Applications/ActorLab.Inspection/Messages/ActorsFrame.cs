@@ -6,13 +6,6 @@ namespace ActorLab.Inspection;
 // What a page shows of the record of messages. ActorsState folds the record, ActorsScene picks what fits on the stage, and RequestTrail
 // follows one request. The browser, a report and a live lab all draw these frames.
 
-/// <summary>What the reader wants to see.</summary>
-/// <param name="Node">The only node to show; null for all.</param>
-/// <param name="Actor">The id of the actor that is open; 0 for none.</param>
-/// <param name="Follows">The id of a hop of the request that is followed; 0 for none.</param>
-/// <param name="WithAkka">Whether Akka's own messages are wanted too.</param>
-public sealed record ActorsLook(string? Node = null, int Actor = 0, int Follows = 0, bool WithAkka = false);
-
 /// <param name="Actors">Each comes after its parent.</param>
 /// <param name="Hops">The messages to draw, the oldest first.</param>
 /// <param name="Troubles">The last messages that came to nothing, the newest first.</param>

@@ -1,4 +1,5 @@
 using ActorLab.Agent;
+using ActorLab.Core;
 
 namespace ActorLab.Inspection;
 

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorLab.BankCommands;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Playground;
 
 namespace ActorLab.BrowserBank;
 
@@ -25,5 +26,5 @@ internal sealed class BranchApplication : IPageApplication
     public IEnumerable<Palette> PalettesOf(ClusterSetup setup, Func<LiveCluster> reach) =>
         [setup.HasBank ? new BankPalette(new BankNodes(reach)).Palette : NodeReplica.PaletteOver(reach)];
 
-    public JsonObject ToSpec(ClusterRun run, JsonNode request) => ClusterSpec.Answer(run, request);
+    public JsonObject ToSpec(ClusterRun run, PageRequest.Spec request) => ClusterSpec.Answer(run, request);
 }

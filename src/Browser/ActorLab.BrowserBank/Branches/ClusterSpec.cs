@@ -12,7 +12,7 @@ internal static class ClusterSpec
 {
     /// <param name="run">The run.</param>
     /// <param name="request">Has the bank's <c>files</c>, and <c>xunit</c>.</param>
-    public static JsonObject Answer(ClusterRun run, JsonNode request)
+    public static JsonObject Answer(ClusterRun run, PageRequest.Spec request)
     {
         var palettes = run.Commands.Palettes;
         var steps = new List<PlayedStep>();
@@ -37,8 +37,8 @@ internal static class ClusterSpec
         {
             AnswersFrom = run.Setup.AnswersFrom * 1_000_000L,
         };
-        var files = RunSources.Masked(request.Files("files"));
-        return RunSpec.ToJson(WithSettings(played, run.Settings).ToSpec(RunSpec.XunitIn(request)), files);
+        var files = RunSources.Masked(request.Files);
+        return RunSpec.ToJson(WithSettings(played, run.Settings).ToSpec(XunitVersion.Of(request.Xunit)), files);
     }
 
     /// <summary>A spec's nodes have their own addresses, and none is added later. Secrets are masked, as in a link.</summary>

@@ -1,6 +1,5 @@
 using ActorLab.Checking;
 using ActorLab.Core;
-using ActorLab.Inspection;
 using ActorLab.Playground;
 
 namespace ActorLab.BrowserCluster;

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorLab.Console;
 using ActorLab.Core;
+using ActorLab.Playground;
 
 namespace ActorLab.BrowserCluster;
 
@@ -32,5 +33,5 @@ public interface IPageApplication
     IEnumerable<Palette> PalettesOf(ClusterSetup setup, Func<LiveCluster> reach);
 
     /// <summary>Saves the way to the moment that is shown as a spec.</summary>
-    JsonObject ToSpec(ClusterRun run, JsonNode request);
+    JsonObject ToSpec(ClusterRun run, PageRequest.Spec request);
 }

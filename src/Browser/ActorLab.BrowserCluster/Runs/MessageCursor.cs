@@ -1,4 +1,5 @@
 using ActorLab.Agent;
+using ActorLab.Core;
 using ActorLab.Inspection;
 using ActorLab.Playground;
 

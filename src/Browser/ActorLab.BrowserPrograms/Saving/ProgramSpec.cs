@@ -14,11 +14,11 @@ internal static class ProgramSpec
     /// <param name="run">It is saved up to the moment that is shown.</param>
     /// <param name="program">What ran.</param>
     /// <param name="printed">What that has printed so far; null for a cluster that the lab has arranged.</param>
-    /// <param name="request">Has the program's <c>files</c>, and <c>xunit</c>.</param>
-    public static JsonObject Answer(ClusterRun run, LoadedProgram program, PrintedRuns? printed, JsonNode request)
+    /// <param name="request">Has the program's files.</param>
+    public static JsonObject Answer(ClusterRun run, LoadedProgram program, PrintedRuns? printed, PageRequest.Spec request)
     {
-        var xunit = RunSpec.XunitIn(request);
-        var files = request.Files("files");
+        var xunit = XunitVersion.Of(request.Xunit);
+        var files = request.Files;
         var leftOut = new List<string>();
         var secrets = new SpecSecrets(files, run.Settings, program, printed?.Typed.Select(line => line.Text) ?? []);
         var declarations = printed is null

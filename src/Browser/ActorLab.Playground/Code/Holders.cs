@@ -23,15 +23,6 @@ public static class Holders
 {
     private const BindingFlags Static = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic;
 
-    public static CodeKind KindOf(string text) => text switch
-    {
-        "classic" => CodeKind.Classic,
-        "own" => CodeKind.Own,
-        "exercise" => CodeKind.Exercise,
-        "program" => CodeKind.Program,
-        _ => throw new FormatException("The code must be that of a classic, your own, or an exercise."),
-    };
-
     /// <summary>The static property of a type that holds an algorithm; null if it has none.</summary>
     public static PropertyInfo? PropertyOf(Type holder) =>
         holder.GetProperties(Static).FirstOrDefault(one => one.PropertyType == typeof(Algorithm));

@@ -12,25 +12,25 @@ public sealed class LessonDesk(Func<LessonPlan, JsonNode, BrowserLessonHost> hos
 
     private LessonSession Session => _session ?? throw new BadInput("No lesson is open.");
 
-    public object Answer(JsonNode request) => request.Text("command") switch
+    public object Answer(PageRequest.Lesson request) => request.Command switch
     {
-        "shot" => Session.ShotAt(request.Count("number") ?? 0),
-        "palettes" => new StageCommands(Descriptions.Of(_host?.Palettes ?? new([]))),
-        var command => LessonJson.Of(Execute(command, request), _next),
+        LessonCommandName.Shot => Session.ShotAt(request.Number),
+        LessonCommandName.Palettes => new StageCommands(Descriptions.Of(_host?.Palettes ?? new([]))),
+        _ => LessonJson.Of(Execute(request), _next),
     };
 
     /// <summary>A host in a browser never waits, so its tasks have ended when they are returned.</summary>
     private static LessonState ResultOf(Task<LessonState> work) => work.GetAwaiter().GetResult();
 
-    private LessonState Execute(string command, JsonNode request) => command switch
+    private LessonState Execute(PageRequest.Lesson request) => request.Command switch
     {
-        "start" => Start(request.Object("source"), request.Count("step") ?? 1),
-        "run" => RunStep(request.TextOrNull("letter")),
-        "advance" => Session.Current.State?.Phase == LessonPhase.Seen ? Next() : Session.Skip(),
-        "move" => ResultOf(Session.Move(request.Text("line"), _ => { }, CancellationToken.None)),
-        "undo" => Session.Undo(),
-        "ponder" => ResultOf(Session.Ponder(CancellationToken.None)),
-        _ => throw new BadInput($"A lesson cannot {command}."),
+        LessonCommandName.Start => Start(request.Source, request.Step),
+        LessonCommandName.Run => RunStep(request.Letter),
+        LessonCommandName.Advance => Session.Current.State?.Phase == LessonPhase.Seen ? Next() : Session.Skip(),
+        LessonCommandName.Move => ResultOf(Session.Move(request.Line, _ => { }, CancellationToken.None)),
+        LessonCommandName.Undo => Session.Undo(),
+        LessonCommandName.Ponder => ResultOf(Session.Ponder(CancellationToken.None)),
+        _ => throw Requests.Unknown(request),
     };
 
     private LessonState Start(JsonNode source, int step)

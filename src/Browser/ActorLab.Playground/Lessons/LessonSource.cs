@@ -29,13 +29,13 @@ public static class LessonSource
     public static Dictionary<string, int> ValuesOf(ClusterForm form, LessonPlan plan) =>
         Setup.ValuesOf(form.Name, form.Parameters, LabSubcommands.ValuesOf("--set", [.. plan.Run]).SelectMany(word => word.Split(',')));
 
-    /// <param name="request">Has the file's name and text, and what the site knows of each name that may follow <c>run:</c>.</param>
+    /// <param name="request">The file.</param>
     /// <param name="find">The algorithm that has a scenario of some name.</param>
     /// <exception cref="BadInput">The sentence names the line.</exception>
-    public static JsonObject OfReader(JsonNode request, Func<string, AlgorithmSet> find)
+    public static JsonObject OfReader(PageRequest.ReadLesson request, Func<string, AlgorithmSet> find)
     {
-        var name = SafeText.Shorten(request.Text("name"), 100);
-        var text = request.Text("text");
+        var name = SafeText.Shorten(request.Name, 100);
+        var text = request.Text;
         if (Encoding.UTF8.GetByteCount(text) > LessonFile.MaxBytes)
         {
             throw new BadInput($"A lesson is a text file of at most {LessonFile.MaxBytes / 1024} KiB.");
@@ -46,7 +46,7 @@ public static class LessonSource
         var packs = RolePacks();
         try
         {
-            var entry = plan.Run is [var run, ..] ? EntryOf(run, request.Object("forms")) : null;
+            var entry = plan.Run is [var run, ..] ? EntryOf(run, request.Forms) : null;
             if (entry?.Flag("onAkka") == true && !plan.Commands.Any(command => command.IsForModel || command.IsForLab))
             {
                 packs = new JsonArray("akka");

@@ -8,14 +8,11 @@ public static class RunSpec
     /// <param name="run">A watched or a steered run.</param>
     /// <param name="algorithms">Its algorithm.</param>
     /// <param name="holders">By scenario, the type that holds the lab's version of the algorithm.</param>
-    /// <param name="request">
-    /// May name <c>xunit</c>. If the reader's code runs, it has the <c>kind</c>, the <c>files</c>, the lab's
-    /// <c>originals</c> and the <c>changed</c> paths.
-    /// </param>
+    /// <param name="request">Has the reader's code, if that is what runs.</param>
     /// <exception cref="BadInput">No spec can run this, or assert anything about it.</exception>
-    public static JsonObject Answer(Run run, AlgorithmSet algorithms, JsonObject holders, JsonNode request)
+    public static JsonObject Answer(Run run, AlgorithmSet algorithms, Dictionary<string, string> holders, PageRequest.Spec request)
     {
-        var kind = request.TextOrNull("kind") is { } text ? Holders.KindOf(text) : (CodeKind?)null;
+        var kind = request.Kind;
         var name = run.Setup.Cluster?.Form ?? AlgorithmSet.AsChecked + algorithms.FamilyName(run.Setup.Name);
         var algorithm = algorithms.All.FirstOrDefault(known => SpecSubject.NamesIn(known).Contains(name));
         if (algorithm is null || run.Subject.Scenario is not { } scenario || kind == CodeKind.Exercise)
@@ -27,15 +24,15 @@ public static class RunSpec
         var verdicts = run.Now.Scene.Standings.Value.ToMap(standing => standing.Name, standing => standing.Verdict);
         var played =
             new PlayedRoles(algorithm, subject, scenario, StepsOf(run, subject), verdicts) { Nodes = run.Setup.Cluster?.Nodes ?? 0 };
-        var files = RunSources.Masked(request.Files("files"), request.Files("originals"));
-        var xunit = XunitIn(request);
+        var files = RunSources.Masked(request.Files, request.Originals);
+        var xunit = XunitVersion.Of(request.Xunit);
         if (kind == CodeKind.Own)
         {
             played = played with { Catalogue = SpecSources.OwnAlgorithms, Namespace = "Specs", SeesInternals = true };
             return ToJson(played.ToSpec(xunit), SpecSources.OfProgram(files, xunit));
         }
 
-        var holder = Type.GetType(holders.Text(run.Setup.Name.Split(':')[0]), throwOnError: true)!;
+        var holder = Type.GetType(holders[run.Setup.Name.Split(':')[0]], throwOnError: true)!;
         played = played with { Holder = Holders.PropertyOf(holder) };
         if (kind is null)
         {
@@ -43,10 +40,8 @@ public static class RunSpec
         }
 
         played = played with { Catalogue = SpecSources.EditedAlgorithms, Namespace = holder.Namespace + SpecSources.Edited };
-        return ToJson(played.ToSpec(xunit), SpecSources.OfClassic(files, request.List("changed").Texts("A path"), holder));
+        return ToJson(played.ToSpec(xunit), SpecSources.OfClassic(files, request.Changed, holder));
     }
-
-    public static XunitVersion XunitIn(JsonNode request) => XunitVersion.Of(request.TextOrNull("xunit"));
 
     public static JsonObject ToJson(SavedSpec spec, Dictionary<string, string> sources) => new()
     {

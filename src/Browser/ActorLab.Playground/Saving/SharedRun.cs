@@ -8,27 +8,23 @@ public static class SharedRun
 {
     private const int MaxPlaces = 5;
 
-    /// <param name="request">
-    /// Has the edited <c>files</c>, the lab's <c>originals</c> of those, the moves of the <c>branches</c>, and the values that the reader
-    /// has <c>unmasked</c>.
-    /// </param>
+    /// <param name="request">The run.</param>
     /// <param name="settings">As <c>NodeSettings</c> gives them; null if they were not edited.</param>
     /// <param name="typed">See <see cref="RunSources"/>.</param>
     /// <returns>The same files and branches, the <c>hocon</c>, and a list of all <c>secrets</c>.</returns>
     public static JsonObject Answer(
-        JsonNode request, (SecretSource Used, SecretSource Written)? settings = null, IReadOnlyDictionary<string, bool>? typed = null)
+        PageRequest.Mask request, (SecretSource Used, SecretSource Written)? settings = null,
+        IReadOnlyDictionary<string, bool>? typed = null)
     {
-        var sources = new RunSources(request.Files("files"), typed);
-        var branches = request.List("branches").Select(moves => moves.Texts("A branch")).ToList();
-        var commands = branches.SelectMany(moves => moves).Where(move => move.StartsWith('@')).Distinct()
+        var sources = new RunSources(request.Files, typed);
+        var commands = request.Branches.SelectMany(moves => moves).Where(move => move.StartsWith('@')).Distinct()
             .ToDictionary(move => move, move => sources.AddCommand(TimedMove.Parse(move).Line));
         if (settings is var (used, written))
         {
             sources.All.AddRange([used, written]);
         }
 
-        var masked = new MaskedSources(sources.All, harmless: RunSources.ValuesIn(request.Files("originals")));
-        var unmasked = request.List("unmasked").Texts("A value");
+        var masked = new MaskedSources(sources.All, harmless: RunSources.ValuesIn(request.Originals));
         var secrets = from value in masked.Values
                       let places = value.Places.Where(place => place.Source != settings?.Written).ToList()
                       where places.Count > 0
@@ -42,12 +38,12 @@ public static class SharedRun
         return new JsonObject
         {
             ["files"] = new JsonObject(sources.Files.Select(file => KeyValuePair.Create(file.Key, (JsonNode?)Mask(file.Value)))),
-            ["branches"] = branches.ToJson(moves => moves.Select(MaskMove).ToJson()),
+            ["branches"] = request.Branches.ToJson(moves => moves.Select(MaskMove).ToJson()),
             ["hocon"] = settings is null ? null : Mask(settings.Value.Used),
             ["secrets"] = secrets.ToJson(secret => secret),
         };
 
-        string Mask(SecretSource source) => masked.Mask(source, value => unmasked.Contains(value.Value) ? null : value.StandIn);
+        string Mask(SecretSource source) => masked.Mask(source, value => request.Unmasked.Contains(value.Value) ? null : value.StandIn);
 
         string PlaceOf(SecretSource source, int start) =>
             sources.Files.ContainsValue(source) ? $"line {source.Text.AsSpan(0, start).Count('\n') + 1} of {source.Place}" : source.Place;
@@ -67,12 +63,10 @@ public static class SharedRun
         }
     }
 
-    /// <param name="request">Has the <c>texts</c> of a picture, and the <c>values</c> that must not be in it.</param>
-    public static JsonObject MaskTexts(JsonNode request)
+    public static JsonObject MaskTexts(PageRequest.MaskTexts request)
     {
-        var values = request.List("values").Texts("A value");
-        var secrets = new Secrets(values);
-        return new JsonObject { ["texts"] = request.List("texts").Texts("A text").Select(text => MaskAll(text, secrets, values)).ToJson() };
+        var secrets = new Secrets(request.Values);
+        return new JsonObject { ["texts"] = request.Texts.Select(text => MaskAll(text, secrets, request.Values)).ToJson() };
     }
 
     /// <summary>Masks a text that the program has printed. Even a short value is masked where it stands alone.</summary>

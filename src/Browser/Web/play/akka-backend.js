@@ -32,6 +32,7 @@ export class AkkaBackend extends EngineBackend {
     });
   }
 
+  /** @returns {import("./engine.js").Request} */
   get whichCode() {
     return { do: "use", holders: {}, ...this.compiled };
   }
@@ -93,9 +94,10 @@ export class AkkaBackend extends EngineBackend {
     return true;
   }
 
-  /** @param {import("../run/backend.js").Move} request */
+  /** @param {import("./engine.js").Request} request */
   ask(request) {
-    return super.ask({ ...request, actors: this.actorsLook }, SECONDS_OF_SILENCE, this.onProgress).finally(() => this.onProgress());
+    const look = { actors: this.actorsLook };
+    return super.ask({ ...request, ...look }, SECONDS_OF_SILENCE, this.onProgress).finally(() => this.onProgress());
   }
 
   /** @type {EngineBackend["open"]} Another run has other actors and messages. A recorded opening has none. */

@@ -11,6 +11,10 @@ export class AkkaWork extends Work {
     return this.folder.kind === "program" && this.folder.name === BANK;
   }
 
+  get source() {
+    return { ...super.source, files: this.filesWith() };
+  }
+
   /** In the page, the file keeps its first text. The settings of a run win over it, and need no compiler. */
   async load() {
     const [, hocon] = await Promise.all([super.load(), this.hasSettingsFile && loadSettings()]);

@@ -7,7 +7,7 @@ import { arePaths, isSource, MAX_LETTERS, PATH_RULE } from "./work.js";
 
 /** @typedef {import("./work.js").Work} Work */
 /** @typedef {import("./types.js").Mistake} Mistake */
-/** @typedef {{kind: string, files: Record<string, string>, originals: Record<string, string>}} Text One version of a work. */
+/** @typedef {{kind: Work["codeKind"], files: Record<string, string>, originals: Record<string, string>}} Text One version of a work. */
 
 const SECONDS_TO_ANSWER = 240;
 const MILLIS_BEFORE_CHECK = 350;
@@ -26,7 +26,7 @@ const isError = mistake => !mistake.isWarning;
 const isOfAnalyzers = mistake => Boolean(mistake.id?.startsWith("AK"));
 
 /** @type {(work: Work, files?: Record<string, string>) => Text} */
-function textOf({ folder: { kind }, edits, originals, unlisted, files: edited }, files = edited) {
+function textOf({ codeKind: kind, edits, originals, unlisted, files: edited }, files = edited) {
   if (Object.values(edits).join("").length > MAX_LETTERS) throw new Error("The page compiles at most 500,000 letters of your own.");
   if (!arePaths(Object.keys(files))) throw new Error(PATH_RULE);
   const changed = kind === "classic" ? Object.keys(edits).filter(path => isSource(path) && Object.hasOwn(files, path)) : [];

@@ -44,7 +44,7 @@ export class RunChecker extends HTMLElement {
 
   /**
    * Gives the worker a long task, which ends the one before.
-   * @param {Record<string, unknown>} request
+   * @param {import("./engine.js").Request} request
    * @param {(text: string) => void} [onProgress]
    */
   async setToWork(request, onProgress) {
@@ -116,11 +116,12 @@ export class RunChecker extends HTMLElement {
   /**
    * Shows the progress of a search, which can be stopped.
    * @param {string} who
-   * @param {Record<string, unknown>} request
+   * @param {Omit<import("../run/requests.js").Check, "setup"> | {do: "hunt"}} request It is about the open run.
    * @returns {ReturnType<Engine["ask"]>} Nothing if it was stopped or failed, which has been shown.
    */
   async #search(who, request) {
     const { compiled, saved } = this.#backend;
+    if (!saved) return undefined;
     const progress = make("span");
     let silence = 0;
     /** @param {string} text */
@@ -133,7 +134,7 @@ export class RunChecker extends HTMLElement {
     this.#askedAt = this.#placeNow();
     put(this.answer, make("span", { class: "dim" }, `${who}: `, progress, " "), button("Stop", () => this.stop()));
     try {
-      return await this.setToWork({ ...request, setup: saved?.setup }, report);
+      return await this.setToWork({ ...request, setup: saved.setup }, report);
     } catch (error) {
       const sentence = error instanceof Stopped ? `Stopped, so it is undecided (${progress.textContent}).` : messageOf(error);
       if (progress.isConnected) put(this.answer, make("b", { class: "warn" }, sentence));

@@ -80,6 +80,7 @@ export async function lessonIn(file) {
 export async function readOwnLesson({ name, text }) {
   if (own?.source.text === text) return own;
   const reader = new Engine(["whole", "exhibits", "commands"], () => [{ do: "use", holders: index.holders }]);
+  /** @type {import("./engine.js").Request} */
   const request = { do: "read-lesson", name, text, forms: await loadJson("lessons/forms.json") };
   /** @type {LessonFile} */
   const file = await reader.ask(request, { seconds: SECONDS_TO_READ }).finally(() => reader.stop());

@@ -1,25 +1,34 @@
-// The source beside the stage: its editor, its compiler, and which version of it runs. A subclass says how to run it.
+// <run-code> is the source beside the stage: its editor, its compiler, and which version of it runs.
 import { closingButton, openSheet } from "../base/dialogs.js";
 import { button, make, put, say } from "../base/dom.js";
+import { messageOf } from "../base/words.js";
 import { Assistant } from "./assistant.js";
+import { Stopped } from "./engine.js";
 import { Sources } from "./sources.js";
 
-/** @typedef {import("./work.js").Work} Work */
-
-/** @param {Work} work Gives what the reader is told when the code of a link opens. */
-export const noticeOfLink = work => work.differsFromLink
-  ? "This link carries code, which you have changed. Reset brings back the sender's. It runs only when you press Run."
-  : "This link carries code. Read it: it runs only when you press Run.";
+/**
+ * @typedef {import("./work.js").Work} Work
+ * @typedef {{scenarios: string[], models: string[]}} Offered What the reader's own algorithms or solution have.
+ *
+ * @typedef {object} Runner How the player's subject runs code.
+ * @property {string[]} libraries The packs that the code refers to, beside .NET.
+ * @property {(work: Work) => boolean} isBuiltIn Whether the engine has this code without compiling it.
+ * @property {(compiled: import("./types.js").Compiled | undefined, source: Work["source"]) => Promise<Offered>} use Gives it to the engine.
+ * @property {(offered: Offered) => Promise<boolean>} replay Takes the steps of the open run again, with that code.
+ * @property {() => void} onChange
+ * @property {() => void} introduce Called when unchanged code is shown.
+ * @property {() => void} [warmUp] Starts what Run will need.
+ */
 
 export class CodePanel extends HTMLElement {
   opener = button("Code", () => this.show(Boolean(this.hidden)), { "aria-keyshortcuts": "e" });
   /** It belongs beside the verdict, which must not pass for one on a text that has not run. */
   whose = make("p", { class: "whose warn strong" });
   /** @type {Sources} */
-  sources = new Sources({ onChange: () => this.changed(), onRun: () => this.run(), ask: (...question) => this.#ask(...question) });
+  sources = new Sources({ onChange: () => this.#changed(), onRun: () => this.run(), ask: (...question) => this.#ask(...question) });
   #reset = button("Reset…", () => this.#confirmReset());
   runButton = button("Run", () => this.run(), { class: "primary", title: "Ctrl+Enter" });
-  actions = make("div", { class: "buttons" }, this.runButton, this.#reset);
+  #actions = make("div", { class: "buttons" }, this.runButton, this.#reset);
   status = make("p", { class: "hint", role: "status" });
   results = make("ol", { class: "results scroll" });
   /** @type {Work | undefined} */
@@ -27,23 +36,35 @@ export class CodePanel extends HTMLElement {
   /** @type {import("./work.js").Edits} The changed files that the engine runs. */
   running = {};
   #assistant;
+  #runner;
+  #runs = 0;
   #isEdited = false;
+  #hasMarks = false;
+  /** What the status last said about the open run. */
+  #saidOfRun = "";
   /** @type {string | undefined} The file that the reader was last told another tab has changed. */
   #changedElsewhere;
 
   /**
    * @param {import("./engine-backend.js").EngineBackend} backend
-   * @param {string[]} libraries The packs that the code refers to, beside .NET.
+   * @param {Runner} runner
    */
-  constructor(backend, libraries) {
+  constructor(backend, runner) {
     super();
     this.backend = backend;
-    this.#assistant = new Assistant(libraries, { shownPath: () => this.sources.path, showMistakes: found => this.#showMistakes(found) });
+    this.#runner = runner;
+    this.#assistant =
+      new Assistant(runner.libraries, { shownPath: () => this.sources.path, showMistakes: found => this.#showMistakes(found) });
     this.className = "panel";
     const { tools, tabs, place } = this.sources;
-    this.append(make("div", { class: "head" }, this.actions, tools), this.status, tabs.list, place, this.results);
+    this.append(make("div", { class: "head" }, this.#actions, tools), this.status, tabs.list, place, this.results);
     place.addEventListener("focusin", () => this.#warmUpForProgram());
-    backend.frames.add(() => this.#sayWhoseRun());
+    backend.frames.add(() => {
+      this.#sayWhoseRun();
+      this.#reviseWhatRuns();
+      this.#markLines();
+    });
+    backend.losses.add(() => this.#reviseWhatRuns("The run was stopped. Your text is kept."));
     addEventListener("storage", () => this.checkVisibility() && this.#tellOfOtherTab());
   }
 
@@ -65,6 +86,8 @@ export class CodePanel extends HTMLElement {
     this.running = {};
     this.#isEdited = false;
     this.#changedElsewhere = undefined;
+    this.#actions.hidden = work.folder.kind === "model";
+    this.runButton.hidden = work.isOutdated;
     this.#reset.hidden = !work.hasOriginals && !work.hasSender;
     this.#startOver(work);
     put(this.status);
@@ -77,24 +100,84 @@ export class CodePanel extends HTMLElement {
     if (!isShown || !await this.sources.load().catch(error => this.backend.notice.tell(error))) return;
     this.#warmUpForProgram();
     this.#tellOfOtherTab();
-    if (this.work?.isChanged) put(this.status, "This code has changes. They run when you press Run.");
-    else this.introduce();
-  }
-
-  /** Called when unchanged code is first shown. */
-  introduce() {}
-
-  /** @returns {Promise<boolean>} Whether the code runs. */
-  async run() {
-    return false;
-  }
-
-  /** Called at the first edit of a work. A subclass can start what Run will need. */
-  warmUp() {}
-
-  changed() {
     if (this.work?.isOutdated) return;
-    if (!this.#isEdited) this.warmUp();
+    if (this.work?.isChanged) put(this.status, "This code has changes. They run when you press Run.");
+    else this.#runner.introduce();
+    this.#markLines();
+  }
+
+  /**
+   * Compiles the code, and gives it to the engine. If that leaves no run open, it sends the event "no-run".
+   * @param {Runner["replay"]} [replay] What then opens a run.
+   * @returns {Promise<boolean>} Whether the code runs.
+   */
+  async run(replay = this.#runner.replay) {
+    const { work, backend } = this;
+    if (!work?.codeKind) return false;
+    const number = ++this.#runs;
+    const isCurrent = () => work === this.work && number === this.#runs;
+    backend.pause();
+    backend.notice.tell();
+    try {
+      await this.sources.load();
+      if (!isCurrent()) return false;
+      const { source } = work;
+      const edits = { ...work.edits };
+      const isBuiltIn = this.#runner.isBuiltIn(work);
+      const compiled = isBuiltIn ? undefined : await this.#compile(work);
+      if (!isCurrent() || (!compiled && !isBuiltIn)) return false;
+      put(this.status, "Starting…");
+      const offered = await this.#runner.use(compiled, source);
+      if (!isCurrent()) return false;
+      this.running = edits;
+      const runs = await replay(offered);
+      this.#saidOfRun = this.#whatRuns();
+      if (isCurrent() && runs) put(this.status, this.#saidOfRun);
+      else if (isCurrent()) this.#fail("It did not run.");
+      return runs;
+    } catch (error) {
+      if (!(error instanceof Stopped) && isCurrent()) this.#fail(messageOf(error));
+      return false;
+    }
+  }
+
+  /** @param {string} sentence */
+  #fail(sentence) {
+    put(this.status, make("b", { class: "bad" }, sentence), " Your text is kept.");
+    if (!this.backend.frame) this.dispatchEvent(new CustomEvent("no-run"));
+  }
+
+  #whatRuns() {
+    const { play, akka } = this.backend.frame ?? {};
+    if (!this.runsWhatIsShown) return "It was changed while it compiled. Press Run again.";
+    if (akka && play?.ending) return play.exitCode === 0 ? "The program has run to its end." : "The run has ended early. Your text is kept.";
+    const isOfLab = !this.work?.isChanged && this.work?.folder.kind !== "own" && this.work?.folder.kind !== "exercise";
+    return isOfLab ? "The lab's own version runs." : "Your version runs.";
+  }
+
+  /** A run can end long after Run, and the reader can go back from its end. Any other status stays. */
+  #reviseWhatRuns(text = "") {
+    if (!this.#saidOfRun || this.status.textContent !== this.#saidOfRun) return;
+    this.#saidOfRun = text || this.#whatRuns();
+    say(this.status, this.#saidOfRun);
+  }
+
+  /** Marks the lines that have just run, in the files that are as they were compiled. For a program it also opens their file. */
+  #markLines() {
+    const { work } = this;
+    const ran = this.backend.frame?.play?.lines ?? [];
+    if (this.hidden || !work || (ran.length === 0 && !this.#hasMarks)) return;
+    const lines = ran.map(({ file, number }) => ({ file: work.pathOf(file) ?? "", number }))
+      .filter(({ file }) => file && work.edits[file] === this.running[file]);
+    this.#hasMarks = lines.length > 0;
+    if (work.isAkka && this.#hasMarks && this.runsWhatIsShown && this.sources.path !== lines[0].file) this.sources.open(lines[0].file);
+    this.sources.mark(lines);
+  }
+
+  #changed() {
+    if (this.work?.isOutdated) return;
+    this.#runner.onChange();
+    if (!this.#isEdited) this.#runner.warmUp?.();
     this.#isEdited = true;
     this.#changedElsewhere = undefined;
     this.#clearGrades();
@@ -104,17 +187,18 @@ export class CodePanel extends HTMLElement {
   }
 
   /** @type {(work: Work) => Promise<import("./types.js").Compiled | undefined>} Nothing if it has errors, which are shown. */
-  async compile(work) {
-    const { kind, name } = work.folder;
+  async #compile(work) {
+    const { codeKind: kind, folder: { name } } = work;
+    this.#runner.warmUp?.();
     put(this.status, "Compiling… The first time takes the longest.");
     const assembly = await this.#assistant.compile(work);
     if (work !== this.work) return;
     this.#clearGrades();
     put(this.status, !assembly && make("b", { class: "bad" }, "It does not compile."));
-    return assembly ? { kind, assembly, task: kind === "exercise" ? name : undefined, needsExtras: this.#assistant.hasExtras } : undefined;
+    return assembly && kind ? { kind, assembly, task: kind === "exercise" ? name : undefined, needsExtras: this.#assistant.hasExtras } : undefined;
   }
 
-  /** @param {import("./types.js").Mistake[]} mistakes Errors are listed first. A subclass may have added other results, which stay. */
+  /** @param {import("./types.js").Mistake[]} mistakes Errors are listed first. Grades stay. */
   #showMistakes(mistakes) {
     this.sources.underline(mistakes);
     const rows = [...mistakes].sort((one, other) => Number(one.isWarning ?? false) - Number(other.isWarning ?? false)).map(mistake => {
@@ -177,3 +261,5 @@ export class CodePanel extends HTMLElement {
       make("div", { class: "buttons" }, closingButton("Cancel"), closingButton("Reset", reset, { class: "primary" })));
   }
 }
+
+customElements.define("run-code", CodePanel);

@@ -2,7 +2,7 @@
 import { loadPacked } from "./site.js";
 
 /** @typedef {ReturnType<typeof JSON.parse>} Untyped Monaco's own declarations are not part of the site. */
-/** @typedef {{do: string, file: string, line: number, column: number, name?: string}} Question */
+/** @typedef {Extract<import("./engine.js").Request, {do: "complete" | "describe" | "hover"}>} Question */
 /** @typedef {(question: Question, isWanted: () => boolean) => Promise<Untyped>} Ask It gives nothing if it has not asked the compiler. */
 /** @typedef {{signatures?: string[], count: number, summary?: string, assembly?: string, id?: string}} Meaning */
 
@@ -15,7 +15,7 @@ export const helpers = new WeakMap();
 /** @type {Map<string, Promise<Record<string, string>>>} By assembly. */
 const summaries = new Map();
 
-/** @type {(model: object, question: Omit<Question, "file">, token: Untyped) => Promise<Untyped>} The checks show what fails, so this is quiet. */
+/** @type {(model: object, question: Question, token: Untyped) => Promise<Untyped>} The checks show what fails, so this is quiet. */
 async function answerTo(model, question, token) {
   const helper = helpers.get(model);
   return await helper?.ask({ ...question, file: helper.file }, () => !token.isCancellationRequested).catch(() => {}) ?? {};

@@ -8,6 +8,7 @@ import { index, load, openingOf } from "./site.js";
 
 /** @typedef {import("../run/backend.js").Frame} Frame */
 /** @typedef {import("../run/backend.js").Move} Move */
+/** @typedef {import("./engine.js").Request} Request */
 
 const SECONDS_TO_MOVE = 10;
 const SECONDS_TO_OPEN = 30;
@@ -66,7 +67,7 @@ export class EngineBackend extends Backend {
     return play?.saved.branches?.[play.branch].slice(0, play.at) ?? [];
   }
 
-  /** The request that tells an engine which algorithms are meant. */
+  /** @returns {Request} The one that tells an engine which algorithms are meant. */
   get whichCode() {
     return { do: "use", holders: index.holders, ...this.compiled };
   }
@@ -134,7 +135,7 @@ export class EngineBackend extends Backend {
     recorded.splice(0);
   }
 
-  /** @type {(request: Move, shown: NonNullable<Frame["play"]>) => Move} Brings the engine to the recorded frame that is shown. */
+  /** @type {(request: Request, shown: NonNullable<Frame["play"]>) => Move} Brings the engine to the recorded frame that is shown. */
   #catchUp(request, { at, saved }) {
     if (this.#isEngineOpen && at <= this.#openedLength) return { do: "go", to: at, figures: false };
     if (this.#isEngineOpen || request.do !== "command" || saved.setup.steered) return { do: "open", saved };
@@ -146,7 +147,7 @@ export class EngineBackend extends Backend {
 
   /**
    * Asks the engine about the run as it is shown.
-   * @type {(request: Move, seconds: number, onProgress?: (text: string) => void) => ReturnType<Engine["ask"]>}
+   * @type {(request: Request, seconds: number, onProgress?: (text: string) => void) => ReturnType<Engine["ask"]>}
    */
   ask(request, seconds, onProgress) {
     const shown = this.#recorded && !this.followsRecording && request.do !== "open" && this.frame?.play;
@@ -221,7 +222,7 @@ export class EngineBackend extends Backend {
     this.busy.tell(true);
     const frame = await this.ask({ ...move, figures: this.#wantsFigures }, seconds).finally(() => this.busy.tell(--this.#waiting > 0));
     if (opened !== this.#opens) throw new Stopped("Another run is open.");
-    this.#show(frame, /** @type {{saved?: import("./types.js").Saved}} */ (move).saved);
+    this.#show(frame, move.do === "open" ? move.saved : undefined);
   }
 
   /** @type {(frame: Frame, asked?: import("./types.js").Saved) => void} The first frame of a run comes with what was asked for. */

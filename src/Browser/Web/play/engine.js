@@ -14,7 +14,7 @@ class NeedsPack extends Error {}
 const crashed = (error, culprit) =>
   new Lost(`The engine crashed, and was stopped (${error.slice(0, 200)}): ${culprit} may have filled its memory or its stack.`);
 
-/** @typedef {Record<string, unknown>} Request */
+/** @typedef {import("../run/requests.js").EngineRequest} Request */
 /** @typedef {{seconds?: number, onProgress?: (text: string) => void}} Patience Without seconds, it waits until it is stopped. */
 
 /** The first answer of a worker includes the start of .NET. */
@@ -22,9 +22,13 @@ const SECONDS_TO_START = 120;
 
 /**
  * The lean pack lacks what only a reader's code or the readers and writers of files use.
- * @param {Request & {saved?: import("./types.js").Saved}} request
+ * @param {Request} request
  */
-const needsWhole = ({ do: what, assembly, saved }) => what === "read" || what === "schedule" || Boolean(assembly ?? saved?.setup.file);
+function needsWhole(request) {
+  if (request.do === "use") return Boolean(request.assembly);
+  if (request.do === "open") return Boolean(request.saved.setup.file);
+  return request.do === "read" || request.do === "schedule";
+}
 
 /** @param {Set<string>} packs Adds the one that has .NET's libraries. Akka's has its own copy of those. */
 function withLibraries(packs) {

@@ -4,7 +4,7 @@ import { Draft, editBetween, versionsOf } from "./kept-work.js";
 import { parseStored } from "./storage.js";
 
 /**
- * @typedef {{command: string, letter?: string, line?: string, code?: {text: string, assembly: string}}} Action
+ * @typedef {Pick<import("../run/requests.js").Lesson, "command" | "letter" | "line" | "code">} Action
  * @typedef {object} Attempt This is stored data.
  * @property {number} step
  * @property {Action[]} actions

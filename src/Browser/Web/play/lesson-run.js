@@ -21,7 +21,7 @@ export class LessonRun {
   isStarting = true;
   /** @type {import("./lesson-attempt.js").Action[]} What has been done at the latest step. */
   actions = [];
-  /** @type {Record<string, unknown>[]} Steps are deterministic, so a new worker catches up from these. */
+  /** @type {import("./engine.js").Request[]} Steps are deterministic, so a new worker catches up from these. */
   #answered;
   #starts = 0;
   #engine;
@@ -29,6 +29,7 @@ export class LessonRun {
 
   /** @param {LessonFile} file */
   constructor(file) {
+    /** @type {import("./engine.js").Request} */
     const use = { do: "use", holders: index.holders };
     this.#file = file;
     /** The site has checked its own lessons, and has their first steps ready. */
@@ -91,6 +92,7 @@ export class LessonRun {
 
   /** @param {import("./lesson-attempt.js").Action & {source?: LessonSource, step?: number}} fields */
   async ask(fields) {
+    /** @type {import("./engine.js").Request} */
     const request = { do: "lesson", ...fields };
     const state = await this.#engine.ask(request, { onProgress: text => this.onProgress(text) });
     this.isStarting = false;

@@ -1,7 +1,8 @@
 // The playground's page. It opens what the address names: the front page, a lesson, a run or a page to read.
 // What a first run does not need is loaded on demand.
 import { fill, make, put } from "../base/dom.js";
-import { headerOf, listenToKeys } from "../run/page.js";
+import { headerOf, listenToKeys, PageNotice } from "../run/page.js";
+import { AlgorithmSubject } from "./algorithm-subject.js";
 import { LessonDetour } from "./detour.js";
 import { lessonFileIn, listenForFiles, readRun, runFileIn } from "./files.js";
 import { CATALOGUE, Gallery } from "./gallery.js";
@@ -47,20 +48,23 @@ function targetOfClicker(key) {
 }
 
 class Playground {
-  #player = new RunPlayer();
-  /** @type {import("./akka-player.js").AkkaPlayer | undefined} */
+  #notice = new PageNotice();
+  #algorithms = new AlgorithmSubject(this.#notice);
+  #player = new RunPlayer(this.#algorithms);
+  /** @type {RunPlayer | undefined} A second player, whose subject is loaded on demand. */
   #akka;
   #tabs = new TopicTabs();
   #front = new Gallery();
   #page = make("div", { "class": "document", "data-empty": "Loading…" });
   #lesson = make("div", { class: "classroom stack" });
   #detour = new LessonDetour();
-  #history = new RunHistory(() => this.#player.leftRuns);
+  #history = new RunHistory(() => this.#algorithms.leftRuns);
   #isEmbedded = new URLSearchParams(location.search).has("embed");
   #leaving = new AbortController();
 
   async start() {
-    const { bar, notice, backend } = this.#player;
+    const { bar, backend } = this.#player;
+    const notice = this.#notice;
     this.#show(undefined);
     document.body.classList.toggle("embedded", this.#isEmbedded);
     if (new URLSearchParams(location.search).has("framed")) enterFrame();
@@ -93,7 +97,7 @@ class Playground {
     other?.replaceWith(player);
     other?.bar.replaceWith(player.bar);
     player.bar.hidden = player.hidden;
-    if (screen === this.#front || screen === this.#player) this.#player.warmUp();
+    if (screen === this.#front || screen === this.#player) this.#algorithms.warmUp();
     if (screen !== this.#front) return;
     document.title = TITLE;
     this.#front.show(location.hash === `#${CATALOGUE}`);
@@ -104,7 +108,7 @@ class Playground {
     const player = [this.#player, this.#akka].find(one => one && !one.hidden);
     player?.backend.pause();
     openWork({
-      isHere: ({ kind, name }) => name === (kind === "code" ? player?.work?.name : location.hash),
+      isHere: ({ kind, name }) => name === (kind === "code" ? player?.code.work?.name : location.hash),
       open: (version, address) => {
         // Code and Settings open beside the run that is here. Another run gets an entry of its own, so that Back returns to this one.
         if (version.kind === "run" || address !== location.hash) history.pushState(null, "", address);
@@ -146,7 +150,7 @@ class Playground {
         if (left.aborted || await this.#openRun({ ...link, saved: kept?.saved ?? link.saved, showsCode }, { kept, version, left })) return;
       }
     } catch (error) {
-      if (!left.aborted) this.#player.notice.tell(error);
+      if (!left.aborted) this.#notice.tell(error);
     }
     if (!left.aborted) this.#show(this.#front);
   }
@@ -164,7 +168,7 @@ class Playground {
 
   /** @type {(lesson: {name: string, text: string}, visit: LessonVisit) => Promise<void>} */
   async #openOwnLesson(lesson, visit) {
-    const { notice } = this.#player;
+    const notice = this.#notice;
     notice.tell("Reading the lesson…");
     const { openOwnLesson, readOwnLesson } = await import("./classroom.js");
     const file = await readOwnLesson(lesson);
@@ -207,27 +211,29 @@ class Playground {
     const tests = testsForRun(link.saved?.setup.name ?? "");
     const isShared = link.saved && /^#(\d+|figure)\//i.test(location.hash);
     if (link.folder ? ["actors", "program"].includes(link.folder.kind) : link.saved?.setup.name === AKKA) {
-      const { AkkaPlayer } = await import("./akka-player.js");
+      const { AkkaSubject } = await import("./akka-subject.js");
       if (left.aborted) return false;
       if (!this.#akka) {
-        this.#akka = new AkkaPlayer(this.#player.notice);
+        this.#akka = new RunPlayer(new AkkaSubject(this.#notice));
         this.#history.watch(this.#akka.backend);
       }
       this.#show(this.#akka);
-      this.#tabs.show("Explore", tests, this.#akka.codeOpener);
+      this.#tabs.show("Explore", tests, this.#akka.code.opener);
       const codeKey = link.edits || (isShared && link.folder) ? hashOf(location.hash) : undefined;
       const isTrusted = resumes || !isShared || !this.#detour.hidden;
-      return this.#akka.open(isShared ? { ...link, question: undefined } : link, { isTrusted, codeKey, showsSettings: version?.kind === "settings" });
+      const showsSettings = version?.kind === "settings";
+      return this.#akka.open(isShared ? { ...link, question: undefined } : link, { left, isTrusted, codeKey, showsSettings });
     }
     const showsFigure = isShared || this.#isEmbedded ? !link.hidesFigure : undefined;
     this.#show(this.#player);
-    this.#tabs.show("Explore", tests, this.#player.codeOpener);
-    return this.#player.open(link, { codeKey: link.edits && hashOf(location.hash), resumes, left: kept?.left, showsFigure });
+    this.#tabs.show("Explore", tests, this.#player.code.opener);
+    return this.#player.open(link, { left, codeKey: link.edits && hashOf(location.hash), resumes, leftRuns: kept?.left, showsFigure });
   }
 
   /** @param {import("./files.js").Brought[]} items If they are refused, what is open stays open. */
   async #openFiles(items) {
-    const { backend, notice } = this.#player;
+    const { backend } = this.#player;
+    const notice = this.#notice;
     const runFile = runFileIn(items);
     closeDialogs();
     backend.pause();

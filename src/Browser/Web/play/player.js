@@ -1,196 +1,148 @@
-// <run-player> is one run in the browser, with its engine, its checker and its code. A page can have several.
-import { button, isWide, make, onEvent, put, say, update } from "../base/dom.js";
+// <run-player> is one run in the browser, with its stage, its console and its code. Its subject is an algorithm or a program of Akka.NET,
+// and brings the back end and the controls that only it has.
+import { button, make, onEvent, put } from "../base/dom.js";
 import { promptOf } from "../run/console.js";
 import { moreMenu } from "../run/more.js";
-import { helpButton, PageNotice } from "../run/page.js";
 import { RunTransport } from "../run/transport.js";
-import { RunView } from "../run/view.js";
 import { branchesOf } from "./branches.js";
-import { RunChecker } from "./checker.js";
-import { RunCode } from "./code.js";
-import { noticeOfLink } from "./code-panel.js";
 import { ConsolePanel } from "./console-panel.js";
-import { Stopped } from "./engine.js";
-import { EngineBackend } from "./engine-backend.js";
-import { algorithmOf, isFirstRun } from "./site.js";
-import { allTopics, suggestionAfter } from "./topics.js";
-import { Valency } from "./valency.js";
-import { RunVariants } from "./variants.js";
-import { Work } from "./work.js";
 
 /**
- * @typedef {{codeKey?: string, resumes?: boolean, left?: import("./types.js").Saved[], showsFigure?: boolean}} Visit
- *   `codeKey` names the link, if it carries code. It `resumes` what this entry of the history showed before, with the runs `left` there.
+ * @typedef {import("./types.js").Link} Link
+ *
+ * @typedef {object} Visit How the reader has come to a link.
+ * @property {AbortSignal} left Tells that another address has been opened.
+ * @property {string} [codeKey] Names the link, if it carries code.
+ * @property {boolean} [resumes] Whether this entry of the history has shown the run before.
+ * @property {import("./types.js").Saved[]} [leftRuns] The other runs that the reader had there.
+ * @property {boolean} [isTrusted] Whether its settings are the reader's own, or the lab's.
+ * @property {boolean} [showsFigure]
+ * @property {boolean} [showsSettings]
+ *
+ * @typedef {object} Opening How a link opens.
+ * @property {import("./work.js").Work} work
+ * @property {boolean} needsCompiler
+ * @property {boolean} showsCode
+ * @property {boolean} [compilesAtOnce] Whether code that needs the compiler runs before the reader presses Run.
+ * @property {string} [readFirst] Why nothing may run until the reader presses Run, if not for the code of the link.
+ * @property {string[]} [remarks] What the reader is told while the code compiles.
+ * @property {() => Promise<boolean>} run Opens the run with code that needs no compiler.
+ *
+ * @typedef {object} Controls What a subject adds to the player.
+ * @property {HTMLElement} [title]
+ * @property {HTMLElement} button It stands before the menu.
+ * @property {HTMLElement[]} tools They are in the menu, after Share.
+ * @property {HTMLElement[]} runTools So are these, while a run is open.
+ * @property {HTMLElement[]} help
+ * @property {HTMLElement[]} hints They stand under the stage.
+ * @property {boolean} canCompare Whether two branches can be compared.
+ *
+ * @typedef {object} Subject
+ * @property {string} name
+ * @property {import("./engine-backend.js").EngineBackend} backend
+ * @property {import("../run/view.js").RunView} view
+ * @property {import("./code-panel.js").CodePanel} code
+ * @property {Controls} controls
+ * @property {(player: RunPlayer) => void} arrange Puts its own parts into the view.
+ * @property {() => void} reset
+ * @property {(link: Link, visit: Visit) => Promise<Opening | undefined>} prepare Undefined if there is nothing to open.
+ * @property {() => boolean} needsColumn Whether the run cannot do without the column of words.
+ * @property {() => import("./share.js").SharedRun | undefined} toShare
+ * @property {() => import("./spec.js").SpecSource} toSpec
  */
 
-const SECONDS_TO_TAKE_OVER = 120;
-const IDLE = "Nothing more will happen by itself.";
-const HOW_TO_STEER = "Nothing happens until you choose it. Click a message to deliver it, or right-click it for more.";
-const HOW_TO_WATCH = "Click an actor or a message. Drag a line between nodes to partition them.";
-const HELP = [
-  "Watch: the simulator runs the algorithm. Each shape is an actor, its colour is its value, and the arc around it is its next timer. "
-    + "A crown marks a leader, horns a traitor, and a cross a node that is down. Click an actor for all of its state.",
-  "Be the network: you choose each step, among all that the model checker would try. Settings allows more faults.",
-  "In both, drag the slider back and do something else. That begins a branch, and the old one stays.",
-];
-
-/** @param {string} name Of a scenario or model. */
-function folderOf(name) {
-  const algorithm = algorithmOf(name);
-  return algorithm ? { kind: "classic", name: algorithm.name } : { kind: "model", name };
-}
+/** @param {import("./work.js").Work} work Gives what the reader is told when the code of a link opens. */
+const noticeOfLink = work => work.differsFromLink
+  ? "This link carries code, which you have changed. Reset brings back the sender's. It runs only when you press Run."
+  : "This link carries code. Read it: it runs only when you press Run.";
 
 export class RunPlayer extends HTMLElement {
-  /** A page may move these two out of the player. */
+  /** A page may move this out of the player. */
   bar = make("div", { class: "bar" });
-  notice = new PageNotice();
-  backend = new EngineBackend(this.notice);
-  #view = new RunView(this.backend);
-  #variants = new RunVariants(this.backend);
-  #checker = new RunChecker(this.backend);
-  #code = new RunCode(this.backend, this.#checker);
-  /** A page may move this too. */
-  codeOpener = this.#code.opener;
-  #valency = new Valency(this.backend, this.#view.state);
-  #settings = button("Settings", () =>
-    import("./settings.js").then(({ openSettings }) => openSettings(this.backend), error => this.notice.tell(error)), { "aria-keyshortcuts": "s" });
-  #spec = button("Save as spec", () =>
-    import("./spec.js").then(({ openSpecOfRoles }) => openSpecOfRoles(this.backend, this.#code), error => this.notice.tell(error)));
   #runTools = make("div", { class: "stack" });
-  #console = new ConsolePanel(this.#view.side, this.backend, () => Boolean(this.backend.frame?.play?.offers));
-  #suggestion = make("span");
-  #how = make("p", { class: "hint" });
-  #ending = make("span", { class: "ending" });
-  #visits = 0;
+  #spec = button("Save as spec", () => this.#use(import("./spec.js"), ({ openSpec }) => openSpec(this.backend, this.subject.toSpec())));
+  #console;
 
-  constructor() {
+  /** @param {Subject} subject */
+  constructor(subject) {
     super();
-    const { backend } = this;
-    const { state, verdict, side, centre, extras, cluster, console, diagramOpener } = this.#view;
-    const transport = new RunTransport(backend);
-    const share = button("Share", () => import("./share.js")
-      .then(({ openShare }) => openShare(backend, this.#code, Boolean(state.hidden)), error => this.notice.tell(error)), { "aria-keyshortcuts": "l" });
-    state.opener.ariaKeyShortcuts = "f";
-    put(this.#runTools, this.#variants.names, this.#settings, make("label", {}, "Speed ", transport.speed), cluster.grouping, cluster.fieldsOpener,
-      state.opener, diagramOpener, this.#spec);
-    put(this.bar, make("div", { class: "buttons" }, this.#code.opener, moreMenu(share, this.#runTools, helpButton(...HELP))));
-    side.prepend(this.#checker);
-    verdict.append(this.#code.whose);
-    console.head.append(promptOf(backend));
-    cluster.actions.append(this.#variants, this.#console.opener);
-    this.#view.arrangeCalmly(transport, make("p", { class: "hint onward" }, this.#ending, " ", this.#suggestion), this.#how);
-    centre.append(branchesOf(backend));
-    extras.append(this.#code);
-    this.append(this.bar, this.notice, this.#view);
+    const { backend, view, code, controls } = subject;
+    this.subject = subject;
+    this.backend = backend;
+    this.code = code;
+    this.dataset.subject = subject.name;
+    this.#console = new ConsolePanel(view.side, backend, () => subject.needsColumn());
 
-    backend.frames.add(frame => this.#show(frame));
+    const transport = new RunTransport(backend);
+    const share = button("Share", () => this.#share(), { "aria-keyshortcuts": "l" });
+    put(this.#runTools, controls.runTools, make("label", {}, "Speed ", transport.speed), view.cluster.fieldsOpener, this.#spec);
+    put(this.bar, controls.title,
+      make("div", { class: "buttons" }, controls.button, moreMenu(share, ...controls.tools, this.#runTools, ...controls.help)));
+    view.console.head.append(promptOf(backend));
+    view.arrangeCalmly(transport, ...controls.hints);
+    view.centre.append(branchesOf(backend, { canCompare: controls.canCompare }));
+    view.extras.append(code);
+    this.append(this.bar, view);
+    subject.arrange(this);
+    view.verdict.append(code.whose);
+    view.cluster.actions.append(this.#console.opener);
+
     backend.busy.add(isBusy => { this.ariaBusy = String(isBusy); });
-    this.#code.opener.addEventListener("click", () => this.#code.hidden || state.want(false)); // The editor needs the whole height.
-    onEvent(this, "source", type => {
-      state.want(false);
-      this.#code.showSourceOf(type);
+    backend.frames.add(({ about }) => {
+      if (!about) return;
+      this.#setPhase("running");
+      this.#spec.hidden = !about.hasRoles && !backend.frame?.akka;
+      view.console.clear();
     });
-    onEvent(this.#checker, "take-over", () => this.#takeOver());
-    onEvent(this.#checker, "valency", () => {
-      state.figures.wanted = "";
-      this.#valency.turnOn();
-    });
+    onEvent(code, "no-run", () => this.#setPhase("editing")); // The stage and the verdict are of other code.
   }
 
   /** Leaves the open run. It comes before each open. */
   reset() {
-    this.#visits++;
     this.backend.close();
-    this.notice.tell();
-    this.#checker.stop();
-    this.#valency.turnOff();
-    this.#variants.left = [];
+    this.code.work = undefined;
+    this.subject.reset();
   }
 
-  get leftRuns() {
-    return this.#variants.left;
-  }
-
-  /** The code of the open page. */
-  get work() {
-    return this.#code.work;
-  }
-
-  /** Gets the engine ready for the lab's own algorithms. It comes between reset and open. */
-  warmUp() {
-    this.backend.useCode(undefined).catch(error => error instanceof Stopped || this.notice.tell(error));
-  }
-
-  /** @type {(link: import("./types.js").Link, visit?: Visit) => Promise<boolean>} Resolves to whether there is something to see. */
-  async open({ saved, folder = folderOf(saved?.setup.name ?? ""), edits, shows, showsCode, valency }, { codeKey, resumes, left = [], showsFigure } = {}) {
-    const visit = this.#visits;
-    const work = new Work(folder, codeKey, edits);
-    const needsCompiler = Boolean(edits) || folder.kind === "own" || folder.kind === "exercise";
-    const editsCode = needsCompiler || Boolean(showsCode || (resumes && work.isChanged));
-    this.#code.setWork(work, saved);
-    this.#variants.left = left;
-    this.#view.state.figures.wanted = shows?.[0] ?? "";
-    if (showsFigure) this.#view.state.wantIfIllustrated();
-    else this.#view.state.want(showsFigure ?? (editsCode ? false : undefined));
-    this.#setPhase(needsCompiler ? "editing" : "loading");
-    const isFromTextbook = folder.kind === "model" && !allTopics().some(topic => topic.opens === folder.name);
-    const codeShown = this.#code.show(editsCode || (isFromTextbook && isWide.matches));
-    if (needsCompiler) await codeShown;
-    if (visit !== this.#visits) return false;
-    if (needsCompiler) {
-      if (edits) this.notice.tell(noticeOfLink(work));
-      else if (!work.isChanged && folder.kind === "own") await this.#code.run();
+  /** @type {(link: Link, visit: Visit) => Promise<boolean>} Resolves to whether there is something to see. */
+  async open(link, visit) {
+    const { code, backend: { notice } } = this;
+    const opening = await this.subject.prepare(link, visit);
+    if (!opening || visit.left.aborted) return false;
+    const { work, needsCompiler, readFirst, remarks = [] } = opening;
+    code.setWork(work);
+    this.#setPhase(needsCompiler || readFirst ? "editing" : "loading");
+    const codeShown = code.show(opening.showsCode);
+    if (work.isOutdated) return true;
+    if (link.edits || readFirst) {
+      notice.tell(link.edits ? noticeOfLink(work) : readFirst);
       return true;
     }
-    if (!saved || !await this.backend.open(saved)) return false;
-    if (!saved.setup.steered && (!saved.branches || isFirstRun(saved))) this.backend.playback.play();
-    if (valency && saved.setup.steered) this.#valency.turnOn();
+    if (!needsCompiler) return await opening.run();
+    const { sentence } = notice;
+    await codeShown;
+    if (!opening.compilesAtOnce || visit.left.aborted) return true;
+    const running = code.run();
+    notice.tell([...remarks, sentence].join(" ").trim());
+    await running;
     return true;
   }
 
-  /** @param {"loading" | "editing" | "running"} phase Before a run is open, only the code can be shown. */
+  /** @param {"loading" | "editing" | "running"} phase Before a run is open, only code and settings can be shown. */
   #setPhase(phase) {
     this.className = phase;
-    for (const part of [this.#runTools, this.#view.centre]) part.hidden = phase !== "running";
+    for (const part of [this.#runTools, this.subject.view.centre]) part.hidden = phase !== "running";
     this.#console.isAvailable = phase === "running";
   }
 
-  /** @param {import("../run/backend.js").Frame} frame */
-  #show({ about, play }) {
-    const isSteered = play?.saved.setup.steered;
-    const ending = play?.ending ?? (!isSteered && play?.nextDue === undefined && !play?.nextCommand ? IDLE : "");
-    const next = ending ? suggestionAfter(play?.saved.setup.name ?? "") : undefined;
-    say(this.#ending, ending);
-    update(this.#suggestion, next, () => next && make("a", { href: next.href }, next.text));
-    if (!about) return;
-    this.#setPhase("running");
-    this.#view.console.clear();
-    this.#describe();
-    put(this.#how, about.hasRoles && (isSteered ? HOW_TO_STEER : HOW_TO_WATCH));
+  #share() {
+    const run = this.subject.toShare();
+    if (run) this.#use(import("./share.js"), ({ openShare }) => openShare(this.backend, this.code, run));
   }
 
-  /** Says what runs. */
-  #describe() {
-    const { about, saved } = this.backend;
-    if (!about) return;
-    // A lesson's nodes have the roles of a real cluster, for which there are no variants and no checker.
-    this.#checker.hidden = Boolean(saved?.setup.cluster);
-    for (const part of [this.#variants, this.#variants.names, this.#settings]) part.hidden = this.#checker.hidden;
-    this.#spec.hidden = !about.hasRoles;
-    this.#view.about.title = about.paper;
-    put(this.#view.about, about.givesUp ? [make("b", { class: "bad" }, "Wrong on purpose. It ignores this rule: "), about.givesUp] : about.summary);
-  }
-
-  /** Goes on from the moment that is shown, with the reader as the network. Watch leads back to the run as it was. */
-  async #takeOver() {
-    const controls = [this.#view.side, this.#view.centre, this.bar];
-    this.backend.pause();
-    this.notice.tell();
-    for (const control of controls) control.inert = true;
-    put(this.#checker.answer, "Taking over: the checker follows the run so far…");
-    await this.backend.tryTo({ do: "take-over" }, SECONDS_TO_TAKE_OVER);
-    put(this.#checker.answer);
-    for (const control of controls) control.inert = false;
+  /** @type {<Module>(loading: Promise<Module>, use: (module: Module) => unknown) => void} For what a first run does not need. */
+  #use(loading, use) {
+    loading.then(use, error => this.backend.notice.tell(error));
   }
 }
 

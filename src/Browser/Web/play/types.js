@@ -8,7 +8,8 @@
  * @typedef {{holds?: boolean, sentence: string, way: string[], values: string[]}} Answer What the checker found.
  * @typedef {{file: string, line: number, column: number, endLine: number, endColumn: number, text: string, isWarning?: boolean,
  *   id?: string}} Mistake
- * @typedef {{kind: string, assembly: string, task?: string, needsExtras?: boolean}} Compiled
+ * @typedef {NonNullable<import("../run/requests.js").Use["kind"]>} CodeKind
+ * @typedef {{kind: CodeKind, assembly: string, task?: string, needsExtras?: boolean}} Compiled
  *
  * @typedef {{name: string, goal: string, property: string, watched: Setup, steered?: Setup, solution?: string[]}} Puzzle
  *   The settings in which the simulator and the checker catch a mutant. It is a level if a solution is known.
@@ -38,7 +39,7 @@
  *   opening?: string[], attack?: string[]}} Application
  *   A program that a reader can edit. One with a script, like that of a question, is a puzzle. One with an attack has a
  *   mistake that those moves bring out.
- * @typedef {{kind: string, name: string}} Folder Whose source is meant: its kind is classic, model, own, exercise, actors or program.
+ * @typedef {{kind: CodeKind | "model" | "actors", name: string}} Folder Whose source is meant.
  * @typedef {{saved?: Saved, folder?: Folder, edits?: import("./work.js").Edits, puzzle?: string, shows?: string[], valency?: boolean,
  *   hidesFigure?: boolean, showsCode?: boolean, question?: Question,
  *   lesson?: {name: string, text: string}, drop?: {name: string, files?: Record<string, string>, remarks?: string[]}}} Link

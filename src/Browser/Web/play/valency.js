@@ -43,11 +43,12 @@ export class Valency {
 
   async #colour() {
     const { frame, saved, moves, notice } = this.#backend;
+    if (!saved) return;
     /** @param {string} text */
     const onProgress = text => this.#panel.showAlso([{ title: "Valency", says: `The checker explores: ${text}.`, arrows: [] }]);
     onProgress("a moment");
     try {
-      const { figures } = await this.#explorer.ask({ do: "valency", setup: saved?.setup, moves }, { seconds: SECONDS_TO_EXPLORE, onProgress });
+      const { figures } = await this.#explorer.ask({ do: "valency", setup: saved.setup, moves }, { seconds: SECONDS_TO_EXPLORE, onProgress });
       if (this.#backend.frame === frame) this.#panel.showAlso(figures);
     } catch (error) {
       if (error instanceof Stopped) return;

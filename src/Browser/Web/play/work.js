@@ -85,6 +85,12 @@ export class Work {
     return this.folder.kind === "actors";
   }
 
+  /** What the compiler takes it for. Undefined if it is only there to be read. */
+  get codeKind() {
+    const { kind } = this.folder;
+    return kind === "model" || kind === "actors" ? undefined : kind;
+  }
+
   get hasOriginals() {
     return !this.isOutdated && (this.folder.kind !== "program" || this.folder.name !== DROPPED);
   }
@@ -95,6 +101,18 @@ export class Work {
 
   get files() {
     return withoutRemoved({ ...this.originals, ...this.edits });
+  }
+
+  /** All files as they are now, for what is saved from their run. */
+  get source() {
+    return { name: this.folder.name, files: this.files, isEdited: this.isChanged };
+  }
+
+  /** @param {string} file As a run names it. A program that was compiled ahead has the paths of that build. */
+  pathOf(file) {
+    const paths = Object.keys(this.files);
+    if (paths.includes(file)) return file;
+    return this.isAkka ? paths.find(path => path.split("/").pop() === file.split(/[/\\]/).pop()) : undefined;
   }
 
   /** Whether the reader has changed the code of its link. */

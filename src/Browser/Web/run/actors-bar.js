@@ -18,7 +18,7 @@ export class ActorsBar {
     backend.frames.add(frame => this.#show(frame));
   }
 
-  /** @param {string} move */
+  /** @param {"next-message" | "previous-message"} move */
   #step(move) {
     this.#backend.pause();
     this.#backend.tryTo({ do: move });

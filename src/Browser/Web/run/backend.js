@@ -11,9 +11,8 @@ import { Commands } from "./commands.js";
  * @typedef {import("./frames.js").FlightFrame} Flight
  * @typedef {import("./frames.js").ToldTurn} Turn
  * @typedef {import("./frames.js").RowFrame} Row
- * @typedef {{do: string} & Record<string, unknown>} Move Such as step, back, go `to` a moment, or take an offered `move`.
- *
- * @typedef {{node?: string, actor?: number, follows?: number, withAkka?: boolean}} ActorsLook See the C# record of that name.
+ * @typedef {import("./requests.js").FrameRequest} Move Such as step, back, go `to` a moment, or take an offered `move`.
+ * @typedef {import("./requests.js").ActorsLook} ActorsLook
  *
  * The console's protocol:
  * @typedef {string | {text: string, tone?: string}} Cell
@@ -93,7 +92,7 @@ export class Backend {
     await this.tryTo({ do: "stay" });
   }
 
-  /** @type {(words: string, show: string) => Promise<import("./frames.js").RecordLine[]>} The newest first. */
+  /** @type {(words: string, show: import("./requests.js").Search["show"]) => Promise<import("./frames.js").RecordLine[]>} The newest first. */
   searchRecord() {
     return Promise.reject(unsupported());
   }

@@ -5,7 +5,7 @@ import { ornamentsOf } from "./picture-ornaments.js";
 
 /** Controls, and panels that are not a part of the picture. */
 const LEFT_OUT = ".words, .foot, .steer, .branches, .goal-moves, .rules, .joined, .widener, .centre > .hint, .more, nav, [role=alert], input, "
-  + ".head > button, .buttons, run-cluster > .head, run-code, akka-code, akka-settings, .editor, details:not([open]) > :not(summary)";
+  + ".head > button, .buttons, run-cluster > .head, run-code, akka-settings, .editor, details:not([open]) > :not(summary)";
 const MARGIN = 12;
 /** Those of an SVG in the page, which gets them from style sheets. */
 const PRESENTATION = ["stroke-width", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "opacity", "font-size", "font-weight", "font-family",

@@ -38,7 +38,7 @@ export function openRecordSearch(backend) {
   async function search() {
     const number = ++searches;
     for (const tab of tabs) tab.ariaCurrent = String(tab.dataset.kind === show);
-    const lines = await backend.searchRecord(words.value, show).catch(messageOf);
+    const lines = await backend.searchRecord(words.value, /** @type {import("./requests.js").Search["show"]} */ (show)).catch(messageOf);
     if (number !== searches) return;
     put(list, typeof lines === "string" ? lines : lines.map(line => lineButton(backend, line)),
       lines.length === 0 && make("p", { class: "hint" }, "Nothing matches."));

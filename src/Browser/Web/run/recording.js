@@ -19,7 +19,9 @@ export class Recording extends Backend {
 
   /** @param {import("./backend.js").Move} move */
   async tryTo(move) {
-    const at = { next: (this.#at + 1) % this.#all.length, step: this.#at + 1, back: this.#at - 1, go: Number(move.to) }[move.do];
+    /** @type {Record<string, number | undefined>} */
+    const neighbours = { next: (this.#at + 1) % this.#all.length, step: this.#at + 1, back: this.#at - 1 };
+    const at = move.do === "go" ? move.to : neighbours[move.do];
     if (at === undefined || !this.#all[at]) return false;
     this.#at = at;
     this.playback.show(this.#all[at]);

@@ -54,7 +54,7 @@ export class RunTransport extends HTMLElement {
     playback.play();
   }
 
-  /** @param {string} direction */
+  /** @param {"step" | "back"} direction */
   #step(direction) {
     this.#backend.pause();
     this.#backend.tryTo({ do: direction });

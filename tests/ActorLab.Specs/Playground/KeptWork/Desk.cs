@@ -48,7 +48,7 @@ internal record TextDesk(string Address, string File) : Desk(Address, "code", Re
         }
         """;
 
-    protected virtual string Panel => ":is(run-code, akka-code):visible";
+    protected virtual string Panel => "run-code:visible";
 
     public override async Task Work(IPage page, Random random)
     {
@@ -91,7 +91,7 @@ internal sealed record SettingsDesk : TextDesk
 
     protected override async Task ShowText(IPage page)
     {
-        await page.Shows("akka-player.running");
+        await page.Shows("run-player[data-subject=akka].running");
         if (!await page.IsVisibleAsync(Panel))
         {
             await page.Press("Settings");

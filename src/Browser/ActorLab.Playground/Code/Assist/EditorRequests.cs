@@ -17,28 +17,27 @@ internal sealed class EditorRequests(Func<string, byte[]> read)
 
     private AkkaAnalyzers Analyzers => field ??= new AkkaAnalyzers(read(AkkaAnalyzers.AssemblyName));
 
-    public JsonObject Answer(JsonNode request)
+    public JsonObject Answer(EditorRequest request)
     {
-        var (kind, files, originals) = (Holders.KindOf(request.Text("kind")), request.Files("files"), request.Files("originals"));
-        var action = request.Text("do");
-        if (action == "compile")
+        if (request is not FileQuestion question)
         {
-            var (assembly, mistakes) = _compiler.Compile(kind, files, originals);
+            var (assembly, mistakes) = _compiler.Compile(request.Kind, request.Files, request.Originals);
             return new JsonObject { ["assembly"] = assembly?.ToText(), ["mistakes"] = mistakes.ToJson(ToJson) };
         }
 
-        if (OpenFile.Of(_compiler, kind, files, originals.Keys, request.Text("file")) is not { } file)
+        if (OpenFile.Of(_compiler, request.Kind, request.Files, request.Originals.Keys, question.File) is not { } file)
         {
             return [];
         }
 
-        var position = file.PositionOf(request.Count("line") ?? 1, request.Count("column") ?? 1);
-        return action switch
+        var position = file.PositionOf(question.Line, question.Column);
+        return question switch
         {
-            "diagnose" => Diagnose(file),
-            "analyze" => new JsonObject { ["mistakes"] = ToJson(Analyzers.WarningsOf(file.Model)) },
-            "complete" => new Completions(file.Model, position).ToJson(kind == CodeKind.Program ? ProgramLibraries.OfPackages : []),
-            "describe" => Hovers.Of([.. new Completions(file.Model, position).Symbols(request.Text("name"))]),
+            PageRequest.Diagnose => Diagnose(file),
+            PageRequest.Analyze => new JsonObject { ["mistakes"] = ToJson(Analyzers.WarningsOf(file.Model)) },
+            PageRequest.Complete =>
+                new Completions(file.Model, position).ToJson(request.Kind == CodeKind.Program ? ProgramLibraries.OfPackages : []),
+            PageRequest.Describe(var name) => Hovers.Of([.. new Completions(file.Model, position).Symbols(name)]),
             _ => Hovers.At(file.Model, position),
         };
     }
