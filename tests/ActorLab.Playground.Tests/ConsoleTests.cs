@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Playground;
@@ -49,9 +50,9 @@ public sealed class ConsoleTests
         var setup = BuiltSite.FirstRunOf(name)["setup"]!;
         var refusals = new List<string>();
 
-        // The examples of time need the number of a message that is under way.
+        // The examples of time, and message follow, need the number of a message. The page itself takes live spec.
         var palettes = Page.RunOf(setup).Palettes.Palettes.Where(palette => palette.Name != "time");
-        foreach (var command in palettes.SelectMany(palette => palette.Commands))
+        foreach (var command in palettes.SelectMany(palette => palette.Commands).Where(one => one.Name is not ("follow" or "spec")))
         {
             var error = Record.Exception(() => Answer(Page.RunOf(setup), command.Example, maxMoments: 0));
             var needsOrder = command.Name == "reorder" && error?.Message.Contains("keep order", StringComparison.Ordinal) == true;
@@ -94,6 +95,33 @@ public sealed class ConsoleTests
     }
 
     [Fact]
+    public void A_write_is_followed_from_its_client_to_its_answer_and_to_the_message_that_got_lost()
+    {
+        var page = Page.Watch("raft", NoUsers);
+        Answer(page, "raft elect n1");
+        Answer(page, "raft put size large --node n1");
+        page.Type("node kill n3");
+        Answer(page, "raft put colour blue --node n1");
+
+        var number = Regex.Match(Answer(page, "message list colour --show requests"), @"ms\W+(\d+)").Groups[1];
+        Assert.Matches(
+            "(?s)n1/client is asked.*n1/server sends AppendEntries.*does not reach n3/server.*n1/client reports.*and [1-9] got lost",
+            Answer(page, $"message follow {number}"));
+        Assert.Contains(
+            "no message 99999", Assert.ThrowsAny<Exception>(() => page.Type("message follow 99999")).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_steered_run_lists_its_messages_and_shows_its_fields()
+    {
+        var page = Page.Steer("paxos").Do("step");
+        Assert.Contains("sends Prepare", Answer(page, "message list Prepare"), StringComparison.Ordinal);
+        Assert.Contains("and 0 got lost", Answer(page, "message follow 1003"), StringComparison.Ordinal);
+        Assert.Matches("sends Promise[^\"]* to n./proposer", Answer(page.Type("time deliver 1003"), "message list n3/acceptor"));
+        Assert.Contains("Promised", Answer(page, "actor fields acceptor"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_write_in_a_minority_waits_and_then_fails()
     {
         var page = Page.Watch("raft", NoUsers);
@@ -122,6 +150,8 @@ public sealed class ConsoleTests
     [InlineData("raft", "node list", "running")]
     [InlineData("raft", "partition show", "ok")]
     [InlineData("raft", "link show", Success)]
+    [InlineData("raft", "actor fields n2/server", "CurrentTerm (on disk)")]
+    [InlineData("raft", "message list", Success)]
     [InlineData("raft", "clocks show", "the bound is")]
     [InlineData("crdt", "crdt register show title", "(nothing)")]
     public void Reading_adds_no_move(string name, string line, string said)

@@ -38,6 +38,7 @@ internal sealed class RoleLab(LabParts parts)
         var forms = FormCommandsWith(scenarios);
         var paused = new PausedOperations(Parts.Board, Parts.Time);
         var troubles = new RoleTroubles(Parts.Survey, Parts.Board);
+        var actors = new LiveActors(Parts.Board, Parts.Survey, Parts.Nodes);
         var skews = new SkewCommands(Processes, Parts.Board);
         var mutants = new BreakCommand(Parts.Survey, Parts.Board, Parts.Faults, Live, scenarios, forms);
         var spec = new RoleSpecCommand(
@@ -51,10 +52,11 @@ internal sealed class RoleLab(LabParts parts)
             .. AlgorithmIndex.Forms.Select(form => troubles.NamedIn(paused.In(forms.PaletteOf(form), form))),
             .. UnlessNameIsTaken(new RoleTimePalette(Parts.Board, Parts.Time, Parts.Limits, paused).Palette),
             new TracePalette(Parts.Supervisor, Parts.Survey, Parts.Nodes, Parts.Folder).Palette,
+            .. UnlessNameIsTaken(new RoleMessagePalette(Parts.Survey, Parts.Nodes).Palette),
             new LogPalette(Parts.Logs).Palette,
             new ClocksPalette(Parts.Supervisor, Parts.Survey, Parts.Nodes, skews).Palette,
             new RoleLivePalette(Live, Parts.Survey, Parts.Board, forms, mutants).Palette,
-            .. UnlessNameIsTaken(ActorSystemPalettes()),
+            .. UnlessNameIsTaken(ActorSystemPalettes(ActorFieldsCommand.OfRoles(actors, "n1/server"))),
             .. UnlessNameIsTaken(Model.Palette),
         ]);
     }

@@ -2,12 +2,30 @@ using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Controller;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
 /// <summary>Asks a node for the present state of one of its actors.</summary>
-internal sealed class LiveActors(ScenarioBoard board, NodeSurvey survey, NodeClient nodes)
+internal sealed class LiveActors(ScenarioBoard board, NodeSurvey survey, NodeClient nodes) : IActorHost
 {
+    public async Task<List<FieldRow>> FieldsOf(string actor, CommandContext c, CancellationToken cancellationToken)
+    {
+        var named = from plan in board.Current.Scenarios
+                    from node in survey.Ids
+                    from role in RolesOn(node, plan)
+                    let address = new Address(node, role)
+                    where FieldRow.Names(actor, address) && (actor != role || survey.Running.Contains(node.Name))
+                    select (plan, address);
+        var rows = new List<FieldRow>();
+        foreach (var (plan, address) in named)
+        {
+            rows.AddRange(FieldRow.Of(address.Node, await Inspect(plan.Name, $"{address}", cancellationToken).ConfigureAwait(false)));
+        }
+
+        return rows;
+    }
+
     /// <inheritdoc cref="FrameSource.Inspect"/>
     public async Task<ActorDetails> Inspect(string? scenario, string actor, CancellationToken stopped)
     {
@@ -51,7 +69,7 @@ internal sealed class LiveActors(ScenarioBoard board, NodeSurvey survey, NodeCli
             [] when byRole.Count == 0 => throw new CommandFailed($"{address.Node} has no such actor: scenario list shows what runs."),
             [] => throw new BadInput(Suggest.Unknown("actor", $"{address}", byRole.Select(same => $"{address.Node}/{same.Key}"))),
             var several => throw new BadInput(
-                $"{address} is in {string.Join(" and ", several.Select(plan => plan.Name))}: choose one with --scenario."),
+                $"{address} is in {string.Join(" and ", several.Select(plan => plan.Name))}: choose one scenario."),
         };
     }
 

@@ -4,6 +4,7 @@ using ActorLab.Console;
 using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 

@@ -2,7 +2,6 @@ using System.Text.Json;
 using ActorLab.Console;
 using ActorLab.Controller;
 using ActorLab.Core;
-using ActorLab.Inspection;
 using ActorLab.Workbench;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;

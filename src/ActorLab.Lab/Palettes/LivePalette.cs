@@ -39,19 +39,6 @@ internal abstract class LivePalette(LiveLab live)
             : throw new CommandFailed("There has been no fault yet: kill a node or cut a link first."))),
     };
 
-    protected Command Actor => new("actor", "Prints an actor's Akka path and state. Not for applications or programs.")
-    {
-        Parameters = [Parameter.Text("address", "a node and a role, such as n1/server", 200), Scenario.AsSwitch()],
-        Example = "live actor n1/server",
-        Handler = async (c, stopped) =>
-        {
-            var details = await live.Source.Inspect(c.TextOrNull("scenario"), c.Text("address"), stopped).ConfigureAwait(false);
-            c.Line($"{c.Text("address")} is the {details.Type} at {details.Path}");
-            ShowFields(c, "On disk", details.Disk);
-            ShowFields(c, "In memory", details.Memory);
-        },
-    };
-
     protected static Command Load(string example, Action<string, int> setRate) => Load(example, (scenario, rate, _) =>
     {
         setRate(scenario, rate);
@@ -71,13 +58,4 @@ internal abstract class LivePalette(LiveLab live)
     };
 
     protected static void Show(CommandContext c, IReadOnlyList<LiveVerdict> verdicts) => VerdictTable.Show(c, verdicts, LivePicture.TimeOf);
-
-    private static void ShowFields(CommandContext c, string title, FieldFrame[] fields)
-    {
-        c.Line(fields.Length == 0 ? $"{title}: nothing" : $"{title}:", Tone.Strong);
-        foreach (var field in fields)
-        {
-            c.Line(field.Name == "" ? $"  {field.Text}" : $"  {field.Name} = {field.Text}");
-        }
-    }
 }

@@ -7,7 +7,13 @@ internal static class CompilerMetadata
 {
     private const string Generated = "CompilerGeneratedAttribute";
 
-    private static readonly string[] Names = [Generated, "NullableAttribute", "NullableContextAttribute", "DebuggerBrowsableAttribute"];
+    private const string TupleNames = "TupleElementNamesAttribute";
+
+    private static readonly string[] Names =
+    [
+        Generated, TupleNames, "NullableAttribute", "NullableContextAttribute", "DebuggerBrowsableAttribute", "DebuggerHiddenAttribute",
+        "PreserveAttribute", "ScopedRefAttribute", "IsReadOnlyAttribute", "ExtensionAttribute",
+    ];
 
     /// <param name="path">An assembly, in a folder with those that it refers to.</param>
     /// <param name="withResources">Whether its embedded resources are removed too.</param>
@@ -42,13 +48,18 @@ internal static class CompilerMetadata
         module.Write(path);
     }
 
-    /// <summary>The canonical form asks whether a record has its own Equals and ToString.</summary>
-    private static bool IsRead(ICustomAttributeProvider member, CustomAttribute attribute) =>
-        attribute.AttributeType.Name == Generated && member is MethodDefinition { Name: nameof(Equals) or nameof(ToString) };
+    /// <summary>The canonical form asks whether a record has its own Equals and ToString, and a codec names a field's tuple.</summary>
+    private static bool IsRead(ICustomAttributeProvider member, CustomAttribute attribute) => attribute.AttributeType.Name switch
+    {
+        Generated => member is MethodDefinition { Name: nameof(Equals) or nameof(ToString) },
+        TupleNames => member is FieldDefinition,
+        _ => false,
+    };
 
     private static IEnumerable<ICustomAttributeProvider> MembersOf(TypeDefinition type) =>
     [
         type, .. type.Fields, .. type.Properties, .. type.Methods, .. type.Methods.SelectMany(method => method.Parameters),
-        .. type.Methods.Select(method => method.MethodReturnType),
+        .. type.Methods.Select(method => method.MethodReturnType), .. type.Interfaces, .. type.GenericParameters,
+        .. type.Methods.SelectMany(method => method.GenericParameters),
     ];
 }

@@ -25,7 +25,7 @@ public sealed class Engine(Func<string, byte[]> read, Action<string> report)
     private RunFrames? _frames;
     private Outcomes? _outcomes;
 
-    /// <summary>False in the first download, so that the trimmer leaves out lessons, specs and the compiler.</summary>
+    /// <summary>False in the first download, so that the trimmer leaves out files, lessons, specs and the compiler.</summary>
     [FeatureSwitchDefinition(WholeFeature)]
     private static bool IsWhole => !AppContext.TryGetSwitch(WholeFeature, out var isWhole) || isWhole;
 
@@ -45,21 +45,21 @@ public sealed class Engine(Func<string, byte[]> read, Action<string> report)
         PageRequest.Command command => Execute(command),
         FrameRequest move => Move(move),
         PageRequest.Reply reply => Replies.At(Run.Now, reply.Id),
-        PageRequest.Read dropped => DroppedFile.Read(Convert.FromBase64String(dropped.File), AlgorithmsFor).ToFrame(),
         PageRequest.Compare(var one, var other) => Comparison.Of(Run, Run.Tips[one], Run.Tips[other]),
-        PageRequest.Inspect inspect => Inspect(inspect.Actor),
+        PageRequest.Inspect inspect => Run.Inspect(inspect.Actor),
         PageRequest.Draw => new JsonObject { ["text"] = Encoding.UTF8.GetString(DiagramData.Of(new Drawing(Run.Draw()))) },
-        PageRequest.Schedule => new JsonObject { ["text"] = TextOf(Steered.ToSchedule()) },
         PageRequest.Check check => Check(check),
         PageRequest.Valency valency => Colour(Setup.Read(valency.Setup), valency.Moves),
         PageRequest.Hunt hunt => Hunt(Setup.Read(hunt.Setup)),
-        PageRequest.Grade grade => _code is { Task: { } task } code ? Grading.Grade(task, code.Assembly, grade.Part) : null,
         _ when IsWhole => AnswerWithWholeEngine(request),
         _ => throw Requests.Unknown(request),
     };
 
-    private object AnswerWithWholeEngine(EngineRequest request) => request switch
+    private object? AnswerWithWholeEngine(EngineRequest request) => request switch
     {
+        PageRequest.Read dropped => DroppedFile.Read(Convert.FromBase64String(dropped.File), AlgorithmsFor).ToFrame(),
+        PageRequest.Schedule => new JsonObject { ["text"] = TextOf(Steered.ToSchedule()) },
+        PageRequest.Grade grade => _code is { Task: { } task } code ? Grading.Grade(task, code.Assembly, grade.Part) : null,
         PageRequest.Spec spec => RunSpec.Answer(Run, AlgorithmsFor(Run.Setup.Name), _holders, spec),
         PageRequest.Lesson lesson => Learn(lesson),
         PageRequest.ReadLesson file => LessonSource.OfReader(file, AlgorithmsFor),
@@ -107,7 +107,7 @@ public sealed class Engine(Func<string, byte[]> read, Action<string> report)
 
     private Frame Execute(PageRequest.Command command)
     {
-        var read = Commands.HelpFor(command.Line, Run.Palettes) ?? (Run as WatchedRun)?.Read(command.Line);
+        var read = Commands.HelpFor(command.Line, Run.Palettes) ?? Run.Read(command.Line);
         if (read is null)
         {
             Run.Obey(command.Line, command.Time);
@@ -115,13 +115,6 @@ public sealed class Engine(Func<string, byte[]> read, Action<string> report)
 
         var reply = read is null && Run.Now.Scene.ReplyId is { } id ? Replies.At(Run.Now, id) : Replies.Of(read ?? new Reply(""));
         return Frames.Now(command.Figures) with { Reply = reply };
-    }
-
-    private ActorDetails Inspect(string actor)
-    {
-        var role = Run.Now.Scene.States.FirstOrDefault(known => $"{known.Address}" == actor)
-            ?? throw new BadInput($"There is no actor {SafeText.Shorten(actor, 60)}.");
-        return ActorDetails.Of(Run.Subject.Form.Name, Run.Subject.Scenario!, role.Address, role.State);
     }
 
     /// <summary>To the last moment that had something to tell.</summary>

@@ -42,7 +42,6 @@ public sealed class AppUpSpecs
         Assert.Contains("7", await http.GetStringAsync(Url(3, "ann")), StringComparison.Ordinal);
         Assert.Contains("SBR took decision", await lab.Succeeds("log peek --lines 200"), StringComparison.Ordinal);
         Assert.Matches("One Instance +holds", await lab.Succeeds("live verdict"));
-        Assert.Contains("cannot read the state", (await lab.Pbm("live actor n1/server")).Output, StringComparison.Ordinal);
         Assert.Contains("""{"exit":0,"verdict":"holds"}""", await lab.Succeeds("live verdict --json"), StringComparison.Ordinal);
 
         await lab.Succeeds("journal kill n2,n3");

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using ActorLab.Specs.Processes;
 
 namespace ActorLab.Specs.Live;
@@ -29,14 +30,14 @@ public sealed class LiveActorSpecs
 
         var details = (await page.GetFromJsonAsync<JsonNode>(server))!;
         Assert.Contains("class RaftServer", $"{details["source"]}", StringComparison.Ordinal);
-        await Says("live actor n1/server", 0, @"(?s)RaftServer at /user/raft/server.*On disk:.*CurrentTerm = [1-9].*In memory:");
-        await Says("live actor n2/replicator", 0, "counter likes = 7");
-        await Says("live actor n1", 2, "not an actor's address");
-        await Says("live actor n7/server", 2, "Unknown node");
-        await Says("live actor n1/server --scenario crdt", 2, "Unknown actor");
+        await Says("actor fields n1/server", 0, @"n1 +/user/raft/server +CurrentTerm \(on disk\) +[1-9]");
+        await Says("actor fields replicator", 0, "(?s)n1 .*counter likes +7.*n3 .*counter likes +7");
+        await Says("actor fields n7/server", 1, "No actor n7/server");
+        var request = Regex.Match((await lab.Pbm("message list colour --show requests")).Output, @"ms +(\d+) +n1/client is asked");
+        await Says($"message follow {request.Groups[1]}", 0, @"(?s)n1/client is asked.*n1/client sends.* arrived");
 
         await Says("node kill n1", 0, "");
-        await Says("live actor n1/server", 1, "n1 is down");
+        await Says("actor fields n1/server", 1, "n1 is down");
         Assert.Equal(HttpStatusCode.NotFound, (await page.GetAsync(server)).StatusCode);
         await Shows(frame => HasEvent(frame, "text", "n1 goes down"), "the crash is an event");
 

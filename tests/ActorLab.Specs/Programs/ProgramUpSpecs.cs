@@ -105,7 +105,6 @@ public sealed class ProgramUpSpecs : IDisposable
         await page.Press("Stop load");
         await page.Did("live load broadcast 0");
         Assert.Matches("Nothing Invented.* holds", await lab.Succeeds("live verdict"));
-        Assert.Contains("A program has no actors", (await lab.Pbm("live actor n1/server")).Output, StringComparison.Ordinal);
         await page.Shows("run-verdict.holds", "4 properties hold");
     }
 

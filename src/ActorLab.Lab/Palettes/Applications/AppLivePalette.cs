@@ -13,7 +13,6 @@ internal sealed class AppLivePalette(LiveApp app, Func<CancellationToken, Task> 
         Close,
         Load(app.Plan.Name, SetRate) with { TimeLimit = TimeSpan.FromMinutes(2) },
         Plan,
-        Actor,
         new Command("verdict", "Checks one instance and, with a load, no lost write and one cluster. Fails if broken or undecided.")
         {
             Parameters = [Scenario.Optional()],

@@ -12,7 +12,6 @@ internal sealed class ProgramLivePalette(LivePrograms bin, LiveLab live) : LiveP
         Close,
         Load(bin.Name, (scenario, rate) => Live.Loads.Set(bin.PlanOf(scenario), rate)),
         Plan,
-        Actor,
         new Command("verdict", "Checks the load so far; after its end, waits for the final reads. Fails unless all holds.")
         {
             Parameters = [Scenario.Optional()],

@@ -23,7 +23,6 @@ internal sealed class RoleLivePalette(LiveLab live, NodeSurvey survey, ScenarioB
             Handler = Handlers.OrFailed((c, stopped) => mutants.Break(c.Text("mutant"), c, stopped)),
         },
         Plan,
-        Actor,
     ]);
 
     private static IEnumerable<string> MutantNames => LiveMutants.All.Select(one => one.Name);

@@ -36,5 +36,5 @@ public static class HoconText
     public static int LineAt(string text, int index) => text.AsSpan(0, Math.Min(index, text.Length - 1)).Count('\n') + 1;
 
     /// <summary>The page finds the line by how the sentence begins.</summary>
-    public static BadInput Mistake(int line, string clause) => new($"Line {line}: {clause.TrimEnd('.')}.");
+    public static BadInput Mistake(int line, string clause) => new($"Line {line}: {clause.TrimEnd('.')}.") { Line = line };
 }

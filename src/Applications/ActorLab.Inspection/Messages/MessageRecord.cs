@@ -1,5 +1,6 @@
 using ActorLab.Agent;
 using ActorLab.Core;
+using ActorLab.Workbench;
 
 namespace ActorLab.Inspection;
 
@@ -29,16 +30,14 @@ public sealed record MessageRecord(IReadOnlyList<MessageStep[]> Stretches, Actor
             for (var place = Stretches[stretch].Length - 1; place >= 0; place--)
             {
                 var step = Stretches[stretch][place];
-                if (Is(step, which) && HopWords.LineOf(step) is var line && HasAll($"{line.Text} {step.Hop?.Message.Text}", words))
+                if (Is(step, which) && HopWords.LineOf(step) is var line
+                    && IMessageHost.HasAll($"{line.Text} {step.Hop?.Message.Text}", words))
                 {
                     yield return line with { Moment = stretch, Step = place };
                 }
             }
         }
     }
-
-    public static bool HasAll(string text, string words) =>
-        words.Split(' ', StringSplitOptions.RemoveEmptyEntries).All(word => text.Contains(word, StringComparison.OrdinalIgnoreCase));
 
     public static bool Is(MessageStep step, WantedSteps which)
     {
@@ -51,17 +50,4 @@ public sealed record MessageRecord(IReadOnlyList<MessageStep[]> Stretches, Actor
             _ => isOwn && step.What is not (HopEvent.Arrived or HopEvent.Taken or HopEvent.Flowed),
         };
     }
-}
-
-public enum WantedSteps
-{
-    /// <summary>Those of the program's own messages and actors.</summary>
-    Own,
-    Requests,
-
-    /// <summary>Those at which a message has come to nothing.</summary>
-    Troubles,
-
-    /// <summary>Akka's own messages too.</summary>
-    Akka,
 }

@@ -28,7 +28,7 @@ public sealed class ClusterConsole
         var inspector = new InspectorPalettes(new InProcessCluster(() => now.Akka, node => reach()[node].View));
         var nodes = new NodeFaultCommands(reach);
         var network = new NetworkFaultCommands(reach, rule => reach().Admit(rule), () => reach().LastRule + 1);
-        Palettes = new PaletteSet(
+        Palette[] ofCluster =
         [
             InspectorPalettes.With(inspector.Cluster,
             [
@@ -36,6 +36,10 @@ public sealed class ClusterConsole
                 OnCluster(AkkaSyntax.Join, MembershipCommands.Join), OnCluster(AkkaSyntax.DownUnreachable, MembershipCommands.DownLost),
             ]),
             inspector.Sharding,
+        ];
+        Palettes = new PaletteSet(
+        [
+            .. _hasCluster ? ofCluster : [],
             InspectorPalettes.With(inspector.Actor, [MessageCommands.QueriesAt(now).Fields]),
             inspector.Remote,
             new Palette("node", FaultSyntax.NodeSummary,
@@ -59,7 +63,8 @@ public sealed class ClusterConsole
             new Palette("journal", JournalFaultCommands.Summary, new JournalFaultCommands(reach).All),
             new MessageCommands(now, reach).Palette,
             new Palette("log", LogSyntax.Summary, [tail.Doing(c => ShowLog(c, now)), LogSyntax.Peek.Doing(c => ShowLog(c, now))]),
-            new Palette("live", "The verdict.", [verdict.Doing(c => VerdictTable.Show(c, now.Verdicts, ClusterMoment.NameOf))]),
+            new Palette("live", "The verdict.",
+                [verdict.Doing(c => VerdictTable.Show(c, now.Verdicts, ClusterMoment.NameOf)), Commands.SaveSpec]),
             .. ofApplication,
         ]);
     }
@@ -121,12 +126,12 @@ public sealed class ClusterConsole
     private (Command Command, CommandContext Given) Parse(string line)
     {
         var namesLease = Commands.WordsOf(line) is ["partition", ..] && line.Contains(LeaseLinks.Store.Name, StringComparison.Ordinal);
-        var (palette, name, given) = Commands.Parse(line, Palettes, namesLease ? _ids.Add(LeaseLinks.Store) : _ids, WhyAbsent);
-        if (!_hasCluster && palette is "cluster" or "cluster-sharding")
+        if (!_hasCluster && Commands.WordsOf(line) is ["cluster" or "cluster-sharding", ..])
         {
             throw new CommandFailed("This program has no cluster.");
         }
 
+        var (palette, name, given) = Commands.Parse(line, Palettes, namesLease ? _ids.Add(LeaseLinks.Store) : _ids, WhyAbsent);
         var withLease = namesLease ? LeasePartitions.Find(name, _reach) : null;
         return (withLease ?? Palettes.Find(palette, name).Command, given);
     }
@@ -134,7 +139,6 @@ public sealed class ClusterConsole
     private static string? WhyAbsent(string palette, string command) => (palette, command) switch
     {
         (_, "tail") or ("cluster", "status" or "leader") => "is for a cluster of processes. Here the stage shows that.",
-        ("live", "spec") => "is for a cluster. Here the button Save as spec does that.",
         ("journal", "show") or ("fault", _) or ("log", "export") or ("live", "plan") or ("partition", "flap") =>
             "needs a cluster of processes: lab up --run akka starts one.",
         _ => null,

@@ -1,5 +1,5 @@
-using ActorLab.Inspection;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserCluster;
 

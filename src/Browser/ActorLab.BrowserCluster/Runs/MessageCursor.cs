@@ -2,6 +2,7 @@ using ActorLab.Agent;
 using ActorLab.Core;
 using ActorLab.Inspection;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserCluster;
 
@@ -169,7 +170,7 @@ public sealed class MessageCursor(ClusterRun run)
                      where which is WantedSteps.Own or WantedSteps.Akka
                      from line in moment.Messages.Printed.Concat(which == WantedSteps.Akka || words != "" ? moment.Lines : []).Reverse()
                      let text = $"{line.Node} logs: {line.Text}"
-                     where MessageRecord.HasAll(text, words)
+                     where IMessageHost.HasAll(text, words)
                      select new RecordLine(line.At, text, 0, line.Level is "warn" or "error") { Moment = moment.Number };
         var steps = run.Branch[^1].Record.Find(words, which);
         return [.. steps.Take(MaxLines).Concat(logged.Take(MaxLines)).OrderByDescending(line => line.At).Take(MaxLines)];

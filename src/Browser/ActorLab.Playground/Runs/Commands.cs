@@ -3,6 +3,10 @@ namespace ActorLab.Playground;
 /// <summary>The console's commands that a run in the page understands. They are typed as in <c>pbm</c>.</summary>
 public static class Commands
 {
+    /// <summary>The player has the code that a spec needs, so it takes this line itself. Only a lesson sends it to an engine.</summary>
+    public static Command SaveSpec => FaultSyntax.Reading("live spec", "Saves the run so far as a TestKit spec.")
+        .Doing(_ => throw new CommandFailed("Only a run under Explore can be saved as a spec."));
+
     public static Command[] OnMessages() => [TimeSyntax.Deliver, TimeSyntax.Drop, TimeSyntax.Duplicate];
 
     public static Palette TimePalette(Command[] commands) => new("time", "Decide what becomes of single messages.", commands);
@@ -55,8 +59,6 @@ public static class Commands
         ("time", "slow" or "step" or "until" or "resume" or "show") =>
             "is for a cluster. Here the page's controls move time, and the stage shows messages and timers.",
         ("model", _) => "is for lessons and a lab's console. Here you choose each step under Be the network.",
-        ("live", "spec") => "is for a cluster. Here the button Save as spec does that.",
-        ("live", "actor") => "is for a cluster. Here a click on an actor shows its state.",
         ("cluster" or "actor" or "remote" or "cluster-sharding" or "scenario" or "fault" or "trace" or "log" or "lesson", _)
             or ("node", "stop" or "starve" or "invite" or "forget")
             or ("live", "link" or "close" or "load" or "break" or "plan")

@@ -8,7 +8,29 @@ public abstract class Run(Setup setup, Subject subject) : Branches<Moment>
     public Subject Subject => subject;
 
     /// <summary>The console's commands that apply to it.</summary>
-    public abstract PaletteSet Palettes { get; }
+    public PaletteSet Palettes => field ??= Queries.AddTo(OwnPalettes);
+
+    protected abstract PaletteSet OwnPalettes { get; }
+
+    private RunQueries Queries => field ??= new(this);
+
+    /// <summary>Answers a line that only reads, without a move. Returns null for other commands.</summary>
+    /// <exception cref="BadInput">It is not a command.</exception>
+    public virtual Reply? Read(string line) => Queries.Read(line);
+
+    /// <summary>The number by which the console names the message of a sending in <see cref="Draw"/>.</summary>
+    public virtual long NumberOf(TraceEvent sending) => sending.Message;
+
+    /// <inheritdoc cref="Commands.WhyAbsent"/>
+    public virtual string? WhyAbsent(string palette, string command) => Commands.WhyAbsent(palette, command);
+
+    /// <exception cref="BadInput">No role has this address.</exception>
+    public ActorDetails Inspect(string actor)
+    {
+        var role = Now.Scene.States.FirstOrDefault(known => $"{known.Address}" == actor)
+            ?? throw new BadInput($"There is no actor {SafeText.Shorten(actor, 60)}.");
+        return ActorDetails.Of(subject.Form.Name, subject.Scenario!, role.Address, role.State);
+    }
 
     /// <summary>Carries out a line of the console.</summary>
     /// <param name="line">As it was typed.</param>

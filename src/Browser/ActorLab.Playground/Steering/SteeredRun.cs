@@ -6,6 +6,9 @@ namespace ActorLab.Playground;
 /// <summary>A run in which a person chooses each step among those that the checker would explore. Its first move chooses a start.</summary>
 public sealed class SteeredRun : Run, IFaultHost
 {
+    /// <summary>The stage numbers the messages under way anew in each state. The console's numbers stay, and begin above those.</summary>
+    private const int MaxStageNumber = 1_000;
+
     private readonly Walker _walker;
     private readonly WorldScenes _scenes;
     private readonly Dictionary<Scene, List<Offer>> _offers = new(ReferenceEqualityComparer.Instance);
@@ -15,7 +18,7 @@ public sealed class SteeredRun : Run, IFaultHost
     {
         Checker = checker;
         var nodes = new NodeFaultCommands(() => this);
-        Palettes = new(
+        OwnPalettes = new(
         [
             new Palette("node", FaultSyntax.NodeSummary, [nodes.Kill, nodes.Start]),
             Commands.TimePalette([TimeSyntax.Pause, .. Commands.OnMessages()]),
@@ -27,7 +30,7 @@ public sealed class SteeredRun : Run, IFaultHost
         Begin(blank);
     }
 
-    public override PaletteSet Palettes { get; }
+    protected override PaletteSet OwnPalettes { get; }
 
     public Set<NodeId> Ids => Subject.Nodes;
 
@@ -79,11 +82,12 @@ public sealed class SteeredRun : Run, IFaultHost
         else if (command != "pause")
         {
             var number = given.Integer("message");
-            var flight = Now.Scene.Flights.FirstOrDefault(one => one.Id == number)
-                ?? throw new BadInput($"No message {number} is under way.");
+            var flight = FlightNumbered(number) ?? throw new BadInput($"No message {number} is under way.");
             Take(step => WorldScenes.CommandOn(flight.From, flight.To, flight.Message, step) == command, $"You cannot {command} it now.");
         }
     }
+
+    public override long NumberOf(TraceEvent sending) => MaxStageNumber + sending.Message;
 
     public Task<Injected> Inject(FaultRequest request, CancellationToken cancellationToken)
     {
@@ -161,13 +165,25 @@ public sealed class SteeredRun : Run, IFaultHost
         return scene;
     }
 
-    private static string? WhyAbsent(string palette, string command) => Commands.WhyAbsent(palette, command) ?? (palette, command) switch
+    public override string? WhyAbsent(string palette, string command) => base.WhyAbsent(palette, command) ?? (palette, command) switch
     {
         ("partition" or "link", _) => "is for Watch. Here you drop or delay single messages.",
         ("node", "pause" or "resume") => "is for Watch. Here you pause a node by holding back its messages and timers.",
         ("node", "restart") or ("clocks", _) => "is for Watch.",
         _ => null,
     };
+
+    private Flight? FlightNumbered(long number)
+    {
+        if (number <= MaxStageNumber)
+        {
+            return Now.Scene.Flights.FirstOrDefault(flight => flight.Id == number);
+        }
+
+        var sent = Draw().Events.Select(one => one.Trace).FirstOrDefault(one => one.Kind == TraceKind.Send && NumberOf(one) == number);
+        return Now.Scene.Flights.FirstOrDefault(
+            flight => flight.From == sent?.Where && flight.To == sent.Peer && Canonical.Text(flight.Message) == sent.Text);
+    }
 
     /// <summary>Only of those that a finite story can violate.</summary>
     private Property? Broken() =>

@@ -34,7 +34,7 @@ public sealed class WatchedRun : Run
         Begin(_live.Look(null, [], null));
     }
 
-    public override PaletteSet Palettes => _commands.Palettes;
+    protected override PaletteSet OwnPalettes => _commands.Palettes;
 
     /// <summary>That of the moment that was reached last.</summary>
     public string TraceHash => $"{_live?.Result().TraceHash:x32}";
@@ -50,9 +50,7 @@ public sealed class WatchedRun : Run
     public static string? CommandOf(string move) =>
         move != TimePasses && TimedMove.Parse(move).Line is not ("" or RoundWaits) and var line ? line : null;
 
-    /// <summary>Answers a line that only reads, without a move. Returns null for other commands.</summary>
-    /// <exception cref="BadInput">It is not a command.</exception>
-    public Reply? Read(string line) => _commands.OnlyReads(line) ? LiveAt(Now).Read(line) : null;
+    public override Reply? Read(string line) => base.Read(line) ?? (_commands.OnlyReads(line) ? LiveAt(Now).Read(line) : null);
 
     public override void Obey(string line, long time)
     {

@@ -2,6 +2,7 @@
 import { button, make, put } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { createEditor } from "./editor.js";
+import { Refused } from "./engine.js";
 import { Draft, editBetween, pageAt } from "./kept-work.js";
 import { loadSettings } from "./site.js";
 
@@ -126,14 +127,13 @@ export class AkkaSettings extends HTMLElement {
     try {
       this.#list(await this.#backend.examine(hocon));
     } catch (error) {
-      return this.#refuse(messageOf(error));
+      return this.#refuse(messageOf(error), error instanceof Refused ? error.line : undefined);
     }
     act({ ...this.#setup, values: { ...this.#setup.values, ...entered }, hocon });
   }
 
-  /** @param {string} sentence */
-  async #refuse(sentence) {
-    const line = Number(sentence.match(/^Line (\d+):/)?.[1]);
+  /** @type {(sentence: string, line: number | undefined) => Promise<void>} */
+  async #refuse(sentence, line) {
     put(this.#results, make("p", { class: "bad" }, sentence));
     const editor = await this.#editor;
     if (!line) return;

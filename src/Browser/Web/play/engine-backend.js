@@ -31,6 +31,8 @@ export class EngineBackend extends Backend {
     if (next.do === "use") return [];
     return this.saved && next.do !== "open" ? [this.whichCode, { do: "open", saved: this.saved }] : [this.whichCode];
   });
+  /** @type {Map<string, () => void>} The lines of the console that the page takes itself. */
+  commandsOfPage = new Map([["time pause", () => this.pause()]]);
   #opens = 0;
   #waiting = 0;
   #wantsFigures = true;
@@ -181,8 +183,9 @@ export class EngineBackend extends Backend {
 
   /** @type {Backend["execute"]} */
   async *execute({ line }, signal) {
-    if (line.trim() === "time pause") {
-      this.pause();
+    const ofPage = this.commandsOfPage.get(line.trim().replace(/^pbm\s+/, "").replace(/\s+/g, " "));
+    if (ofPage) {
+      ofPage();
       yield { exit: 0 };
       return;
     }

@@ -8,6 +8,15 @@ export class Lost extends Error {}
 /** Whoever stopped the worker does not need to be told. */
 export class Stopped extends Lost {}
 
+/** The engine has refused a request. */
+export class Refused extends Error {
+  /** @param {{error: string, line?: number}} answer The line is that of the mistake, in the text that was sent. */
+  constructor({ error, line }) {
+    super(error);
+    this.line = line;
+  }
+}
+
 class NeedsPack extends Error {}
 
 /** @type {(error: string, culprit: string) => Lost} The error is what the worker has caught. */
@@ -59,7 +68,7 @@ export class Engine {
   }
 
   /**
-   * Requests are answered in order. A refusal is thrown as an Error with its sentence.
+   * Requests are answered in order. A refusal is thrown as Refused.
    * @param {Request} request
    * @param {Patience} [patience]
    * @returns {Promise<ReturnType<typeof parse>>}
@@ -167,7 +176,7 @@ export class Engine {
         };
         port.postMessage(JSON.stringify(request));
       }, reject);
-    }).then(answer => answer.error ? Promise.reject(new Error(answer.error)) : answer).finally(() => clearTimeout(timer));
+    }).then(answer => answer.error ? Promise.reject(new Refused(answer)) : answer).finally(() => clearTimeout(timer));
   }
 
   /** @param {string} assembly If no pack has it, the worker ends all the same: what it would throw must not pass for a verdict. */

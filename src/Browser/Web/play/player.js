@@ -87,6 +87,7 @@ export class RunPlayer extends HTMLElement {
     view.verdict.append(code.whose);
     view.cluster.actions.append(this.#console.opener);
 
+    backend.commandsOfPage.set("live spec", () => this.#spec.click());
     backend.busy.add(isBusy => { this.ariaBusy = String(isBusy); });
     backend.frames.add(({ about }) => {
       if (!about) return;

@@ -24,6 +24,9 @@ public sealed record CallEnd(Outcome Outcome, object? Reply, string Reason = "")
 {
     /// <summary>Another request of the same operation, which then decides how it ends; null if this was the last.</summary>
     public Call? Then { get; init; }
+
+    /// <inheritdoc cref="NodeAnswer.IsTimeout"/>
+    public bool IsTimeout { get; init; }
 }
 
 /// <summary>What the clients of a run ask for.</summary>

@@ -29,6 +29,9 @@ public sealed record NodeAnswer(string Node, int Status, JsonNode? Body)
         _ => Outcome.Unknown,
     };
 
+    /// <summary>Whether an application's operation has run out of time. Another exception may be its way to say no.</summary>
+    public bool IsTimeout => Body is JsonObject fields && (bool?)fields["isTimeout"] == true;
+
     /// <summary>Why it was not done.</summary>
     public string Sentence => NodeClient.SentenceOf(Body) ?? $"{Node} answered {Status}.";
 }

@@ -93,10 +93,15 @@ public sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Task
         }
     }
 
-    public async Task<HistoryOperation> Send(Call call, CancellationToken stopped)
+    public async Task<HistoryOperation> Send(Call call, CancellationToken stopped) =>
+        (await SendForEnd(call, stopped).ConfigureAwait(false)).Operation;
+
+    /// <summary>Also gives how it ended, which says more than a history keeps.</summary>
+    public async Task<(HistoryOperation Operation, CallEnd End)> SendForEnd(Call call, CancellationToken stopped)
     {
         var (place, operation) = Begin(call);
-        var (outcome, reply, reason) = await EndOf(call, stopped).ConfigureAwait(false);
+        var end = await EndOf(call, stopped).ConfigureAwait(false);
+        var (outcome, reply, reason) = end;
         operation = operation with { CompletedAt = Now, Outcome = outcome, Reply = reply, Reason = reason };
         if (KeepsHistory)
         {
@@ -109,7 +114,7 @@ public sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Task
         Interlocked.Add(ref _succeeded, outcome == Outcome.Ok && !call.IsProbe ? 1 : 0);
         workload.Note(operation);
         Ended?.Invoke(operation);
-        return operation;
+        return (operation, end);
     }
 
     private async Task SendInTime(Call call, CancellationToken over, CancellationToken stopped)
@@ -144,7 +149,9 @@ public sealed class RunClients(Func<NodeId, NodeRequest, CancellationToken, Task
         try
         {
             var answer = await ask(call.Client.Node, call.Request, stopped).ConfigureAwait(false);
-            var end = answer.Outcome == Outcome.Ok ? call.Read(answer) : new CallEnd(answer.Outcome, null, answer.Sentence);
+            var end = answer.Outcome == Outcome.Ok
+                ? call.Read(answer)
+                : new CallEnd(answer.Outcome, null, answer.Sentence) { IsTimeout = answer.IsTimeout };
             return end.Then is { } next ? await EndOf(next, stopped).ConfigureAwait(false) : end;
         }
         catch (NodeSilent e)

@@ -22,7 +22,8 @@ internal static class WriteProbe
     {
         var probes = new RunClients(run.Nodes.Ask, run.Workload, run.Seed) { KeepsHistory = false };
         var last = await Task.WhenAll(run.Workload.WritesLike(history).Select(Repeat)).ConfigureAwait(false);
-        if (last.Where(one => one.Outcome == Outcome.Unknown).OrderByDescending(IsTimeout).ToList() is not [var first, ..] silent)
+        var silent = last.Where(one => one.End.Outcome == Outcome.Unknown).OrderByDescending(one => one.End.IsTimeout).ToList();
+        if (silent is not [var (first, end), ..])
         {
             return null;
         }
@@ -35,19 +36,20 @@ internal static class WriteProbe
 
         var later = probes.Began - began;
         return new RunFinding(
-            Recovery.Name, Basis.Nodes, IsTimeout(first) ? VerdictKind.Violated : VerdictKind.Undecided,
-            $"{string.Join(", ", silent.Select(one => one.Client.Node).Distinct())} answered reads, but took no write within "
+            Recovery.Name, Basis.Nodes, end.IsTimeout ? VerdictKind.Violated : VerdictKind.Undecided,
+            $"{string.Join(", ", silent.Select(one => one.Operation.Client.Node).Distinct())} answered reads, but took no write within "
             + $"{Durations.Format(run.RecoversWithin)}, though all was healed. {first.Reason}")
         {
             Example = first with { InvokedAt = first.InvokedAt + later, CompletedAt = first.CompletedAt + later },
         };
 
-        async Task<HistoryOperation> Repeat(Func<int, Call> write)
+        async Task<(HistoryOperation Operation, CallEnd End)> Repeat(Func<int, Call> write)
         {
             for (var attempt = 0; ; attempt++)
             {
-                var sent = await probes.Send(write(attempt), stopped).ConfigureAwait(false);
-                if (sent.Outcome != Outcome.Unknown || probes.Now > run.RecoversWithin.TotalMicroseconds || stopped.IsCancellationRequested)
+                var sent = await probes.SendForEnd(write(attempt), stopped).ConfigureAwait(false);
+                var isOver = probes.Now > run.RecoversWithin.TotalMicroseconds || stopped.IsCancellationRequested;
+                if (sent.End.Outcome != Outcome.Unknown || isOver)
                 {
                     return sent;
                 }
@@ -56,7 +58,4 @@ internal static class WriteProbe
             }
         }
     }
-
-    /// <summary>Another exception may be the application's way to say no.</summary>
-    private static bool IsTimeout(HistoryOperation write) => write.Reason.Contains("Timeout", StringComparison.Ordinal);
 }

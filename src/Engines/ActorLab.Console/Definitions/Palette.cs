@@ -74,7 +74,11 @@ public sealed class CommandFailed(string sentence) : Exception(sentence);
 
 /// <summary>The command was not understood, or its arguments make no sense: exit code 2.</summary>
 /// <param name="sentence">What was wrong, which value, and what would be right.</param>
-public sealed class BadInput(string sentence) : Exception(sentence);
+public sealed class BadInput(string sentence) : Exception(sentence)
+{
+    /// <summary>The line of the mistake, for an editor to mark; null if the input is not a text with lines.</summary>
+    public int? Line { get; init; }
+}
 
 /// <summary>What a command, and the program that ran it, answers to the shell.</summary>
 public static class ExitCode

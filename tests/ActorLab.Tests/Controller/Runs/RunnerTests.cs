@@ -211,7 +211,7 @@ public sealed class RunnerTests
     [Trait("Tier", "CI")]
     public async Task A_run_whose_failure_is_excused_must_still_take_writes()
     {
-        var nodes = new FakeNodes { WriteEnds = _ => new CallEnd(Outcome.Unknown, null, "AskTimeoutException") };
+        var nodes = new FakeNodes { WriteEnds = _ => new CallEnd(Outcome.Unknown, null, "AskTimeoutException") { IsTimeout = true } };
         var run = nodes.Run() with
         {
             RecoversWithin = TimeSpan.FromSeconds(2),

@@ -28,13 +28,14 @@ public sealed class SilenceTests
             Silence.Judge(ResultOf(history, faultUntil), needsFault: false).SingleOrDefault()?.Sentence);
 
     [Theory]
-    [InlineData(Outcome.Unknown, "AskTimeoutException", "Violated")]
-    [InlineData(Outcome.Unknown, "InvalidOperationException", "Undecided")]
-    [InlineData(Outcome.Failed, "The basket is full.", null)]
-    [InlineData(Outcome.Ok, "", null)]
-    public async Task A_node_that_answers_only_reads_has_not_recovered(Outcome outcome, string reason, string? verdict)
+    [InlineData(Outcome.Unknown, true, "Violated")]
+    [InlineData(Outcome.Unknown, false, "Undecided")]
+    [InlineData(Outcome.Failed, false, null)]
+    [InlineData(Outcome.Ok, false, null)]
+    public async Task A_node_that_answers_only_reads_has_not_recovered(Outcome outcome, bool isTimeout, string? verdict)
     {
-        var run = new FakeNodes { WriteEnds = _ => new CallEnd(outcome, null, reason) }.Run() with { RecoversWithin = TimeSpan.Zero };
+        var end = new CallEnd(outcome, null, "ArgumentException: Timeout must be positive.") { IsTimeout = isTimeout };
+        var run = new FakeNodes { WriteEnds = _ => end }.Run() with { RecoversWithin = TimeSpan.Zero };
         Assert.Equal(verdict, (await WriteProbe.Judge(run, new History([]), 0, CancellationToken.None))?.Verdict.ToString());
     }
 
@@ -44,7 +45,7 @@ public sealed class SilenceTests
         var nodes = new FakeNodes
         {
             WriteEnds = _ => new CallEnd(Outcome.Unknown, null, "InvalidOperationException"),
-            SecondWriteEnds = _ => new CallEnd(Outcome.Unknown, null, "AskTimeoutException"),
+            SecondWriteEnds = _ => new CallEnd(Outcome.Unknown, null, "AskTimeoutException") { IsTimeout = true },
         };
         var run = nodes.Run() with { RecoversWithin = TimeSpan.Zero };
         Assert.Equal(VerdictKind.Violated, (await WriteProbe.Judge(run, new History([]), 0, CancellationToken.None))?.Verdict);

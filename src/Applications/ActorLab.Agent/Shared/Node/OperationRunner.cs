@@ -60,8 +60,12 @@ public sealed class OperationRunner(NodeAgent node)
         }
         catch (Exception e)
         {
-            return Refusal(504, $"{e.GetType().Name}: {e.Message}");
+            return (504, new { error = $"{e.GetType().Name}: {e.Message}", isTimeout = IsTimeout(e) });
         }
+
+        // HttpClient and database drivers wrap their timeouts.
+        static bool IsTimeout(Exception? e) =>
+            e is not null && (e is TimeoutException or Akka.Actor.AskTimeoutException || IsTimeout(e.InnerException));
     }
 
     public AppNode Here(TimeSpan limit) =>
