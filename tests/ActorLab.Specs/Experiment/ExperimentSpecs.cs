@@ -24,8 +24,8 @@ public sealed class ExperimentSpecs : IDisposable
 
         var stores = figures["stores"]!.AsArray().ToDictionary(store => (string)store!["store"]!, store => store!);
         Assert.All([stores["raft"], stores["quorum R=W=2 write-back"]], store =>
-            Assert.Equal(("linearizable", 8, 0), ((string?)store["verdict"], (int)store["sides"]![1]!["attempted"]!, (int)store["sides"]![1]!["answered"]!)));
-        Assert.Contains(stores.Values, store => (string?)store["verdict"] == "notLinearizable");
+            Assert.Equal(("holds", 8, 0), ((string?)store["verdict"], (int)store["sides"]![1]!["attempted"]!, (int)store["sides"]![1]!["answered"]!)));
+        Assert.Contains(stores.Values, store => (string?)store["verdict"] == "broken");
         Assert.All(stores["crdt set"]["sides"]!.AsArray(), side => Assert.Equal(0, (int)side!["lostUpdates"]!));
         var html = await File.ReadAllTextAsync(page);
         Assert.All(stores.Values, store => Assert.Contains((string)store["sentence"]!, html, StringComparison.Ordinal));

@@ -143,7 +143,7 @@ public sealed class PlaygroundSpecs
         await FindsAViolation("check", "lock-naive", "--out", counterexample);
         await page.SetInputFilesAsync(".sheet[open] input[type=file]", counterexample);
         await page.Shows("run-verdict summary", "MutualExclusion is broken");
-        await FindsAViolation("simulate", "paxos:makes-up-a-value", "--runs", "20", "--out", run);
+        await FindsAViolation("simulate", "single-decree-paxos:makes-up-a-value", "--runs", "20", "--out", run);
         await page.Press("Share");
         await page.SetInputFilesAsync(".sheet[open] input[type=file]", run);
         await page.Shows(".ending", $"{JsonNode.Parse(await File.ReadAllTextAsync(run))!["traceHash"]}");
