@@ -100,13 +100,13 @@ public sealed class ConsoleTests
         var page = Page.Watch("raft", NoUsers);
         Answer(page, "raft elect n1");
         Answer(page, "raft put size large --node n1");
-        page.Type("node kill n3");
+        page.Until(settled => settled.Frame.Number("now") > 500_000).Type("node kill n3");
         Answer(page, "raft put colour blue --node n1");
 
         var number = Regex.Match(Answer(page, "message list colour --show requests"), @"ms\W+(\d+)").Groups[1];
-        Assert.Matches(
-            "(?s)n1/client is asked.*n1/server sends AppendEntries.*does not reach n3/server.*n1/client reports.*and [1-9] got lost",
-            Answer(page, $"message follow {number}"));
+        var followed = Answer(page.Do("step").Do("step").Do("step"), $"message follow {number}");
+        Assert.Matches("n1/client is asked.*n1/server sends AppendEntries.*n1/client reports Completed", followed);
+        Assert.Matches("does not reach n3/server.*and 1 got lost", followed);
         Assert.Contains(
             "no message 99999", Assert.ThrowsAny<Exception>(() => page.Type("message follow 99999")).Message, StringComparison.Ordinal);
     }

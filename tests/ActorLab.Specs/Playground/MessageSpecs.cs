@@ -109,7 +109,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
         await page.Shows(".trail h2", "<img src=x");
         var all = await page.InnerTextAsync("body") + await Reply(page, "message list Knot");
         Assert.DoesNotContain(
-            "hunter2", await page.EvaluateAsync<string>("JSON.stringify(document.querySelector('run-player[data-subject=akka]').backend.frame)"));
+            "hunter2", await page.EvaluateAsync<string>("JSON.stringify(document.querySelector('run-player').backend.frame)"));
         Assert.DoesNotContain("No message matches", all);
         Assert.DoesNotContain(new string('x', 100), all);
         Assert.DoesNotContain("The lab has run my code", await page.InnerTextAsync("program-console"));
@@ -133,7 +133,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
         await page.Shows("dialog", "message release");
         await page.Keyboard.PressAsync("Escape");
 
-        var saved = await page.EvaluateAsync<string>("JSON.stringify(document.querySelector('run-player[data-subject=akka]').backend.saved)");
+        var saved = await page.EvaluateAsync<string>("JSON.stringify(document.querySelector('run-player').backend.saved)");
         var hash = await page.TraceHash();
         Assert.Contains("message release Prepare --from n1", saved);
         await page.AskEngine($$"""{"do": "open", "saved": {{saved}} }""");
@@ -148,7 +148,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
         await using var site = await ServedSite.Start();
         var page = await site.Open("#akka/paxos-actors");
         await page.Shows("program-stage [data-message=held]");
-        await page.EvaluateAsync("document.querySelector('run-player[data-subject=akka]').backend.pause()");
+        await page.EvaluateAsync("document.querySelector('run-player').backend.pause()");
         await page.AskEngine("""{"do": "open", "saved": {"setup": {"name": "akka", "values": {"rate": 0}}}}""");
         await Go(page, 10);
         Assert.Contains("within a node", await Reply(page, "message drop --from n1 --to n1"));

@@ -29,7 +29,8 @@ public static class Json
         _ => throw new FormatException($"{name} is out of range."),
     };
 
-    public static bool Flag(this JsonNode node, string name) => Field(node, name) is JsonValue value && value.TryGetValue(out bool on) && on;
+    public static bool Flag(this JsonNode node, string name) =>
+        Field(node, name) is JsonValue value && value.TryGetValue(out bool on) && on;
 
     /// <summary>An empty object if the field is missing.</summary>
     public static JsonObject Object(this JsonNode node, string name) =>

@@ -32,7 +32,8 @@ public static class Requests
             var sentence = cause is BadInput or CommandFailed or FormatException or ArgumentException or NotSupportedException
                 ? cause.Message
                 : $"The code threw {cause.GetType().Name}: {cause.Message}";
-            return FrameJson.Of(new JsonObject { ["error"] = SafeText.Shorten(sentence, MaxSentence), ["line"] = (cause as BadInput)?.Line });
+            var line = (cause as BadInput)?.Line;
+            return FrameJson.Of(new JsonObject { ["error"] = SafeText.Shorten(sentence, MaxSentence), ["line"] = line });
         }
     }
 

@@ -44,7 +44,8 @@ public static class ActorFieldsCommand
                 throw new CommandFailed($"No actor {SafeText.Shorten(c.Text("actor"), 100)} lives at this time. {advice}");
             }
 
-            c.Table(["node", "actor", "field", "value"], rows.Select(Cell[] (row) => [row.Node, Cell.Strong(row.Actor), row.Name, row.Value]));
+            c.Table(
+                ["node", "actor", "field", "value"], rows.Select(Cell[] (row) => [row.Node, Cell.Strong(row.Actor), row.Name, row.Value]));
         },
     };
 }

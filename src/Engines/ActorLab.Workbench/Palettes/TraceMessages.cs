@@ -11,6 +11,8 @@ public sealed class TraceMessages(Func<CancellationToken, Task<(Picture Picture,
     /// <summary>A token that goes round for ever is one request.</summary>
     private const int MaxFollowed = 200;
 
+    private const string Limit = "What a role sends later, on a timer or in a batch with another request, is not shown.";
+
     public bool IsOfAkka => false;
 
     public async Task<MessageRows> List(string words, WantedSteps which, int count, CancellationToken cancellationToken)
@@ -44,7 +46,7 @@ public sealed class TraceMessages(Func<CancellationToken, Task<(Picture Picture,
         var shown = caused.FindAll(one => one.Kind != TraceKind.Deliver);
         return new(
             [.. shown.Take(MaxFollowed).Select(one => trace.RowOf(one, since: first.At))],
-            shown.Count > MaxFollowed ? $"These are the first {MaxFollowed} of {shown.Count:N0} steps." : null, ending);
+            shown.Count > MaxFollowed ? $"These are the first {MaxFollowed} of {shown.Count:N0} steps." : Limit, ending);
     }
 
     private async Task<NumberedTrace> Read(CancellationToken cancellationToken)
