@@ -1,5 +1,6 @@
 using ActorLab.Agent;
 using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Applications;
 
