@@ -31,6 +31,8 @@ internal sealed class StoppedPrompt
         ]));
     }
 
+    public PaletteSet Palettes => _host.Palettes;
+
     /// <summary>Reads and runs lines until the user leaves, or the input ends.</summary>
     public async Task Run(PbmIo io, IRenderer renderer, CancellationToken stopped)
     {

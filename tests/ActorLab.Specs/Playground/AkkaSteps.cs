@@ -9,7 +9,7 @@ namespace ActorLab.Specs.Playground;
 /// <summary>Drives the Akka cluster of a page without waiting for its clock.</summary>
 internal static class AkkaSteps
 {
-    private const string Backend = """document.querySelector("run-player[data-subject=akka]").backend""";
+    private const string Backend = """document.querySelector("run-player").backend""";
 
     public const string Expected = "expected.txt";
 
