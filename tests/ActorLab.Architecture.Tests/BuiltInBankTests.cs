@@ -6,7 +6,7 @@ namespace ActorLab.Tests.Architecture;
 public sealed partial class BuiltInBankTests
 {
     private static readonly string[] ItsOwn =
-        ["ActorLab.Bank/", "ActorLab.BankNode/", "ActorLab.BankCommands/", "ActorLab.BrowserBank/", "ActorLab.Lab/Bank/"];
+        ["ActorLab.Bank/", "ActorLab.Applications/Bank/", "ActorLab.BrowserPrograms/Bank/", "ActorLab.Lab/Bank/"];
 
     /// <summary>These have other banks: in transactions and snapshots, and as a kind of history.</summary>
     private static readonly string[] WithOtherBanks =
@@ -21,14 +21,18 @@ public sealed partial class BuiltInBankTests
         [
             "ActorLab.Applications/Building/BuiltInApp.cs",
             "ActorLab.BrowserPrograms/Browser.cs",
+            "ActorLab.BrowserPrograms/Clients/DescribedClients.cs",
+            "ActorLab.BrowserPrograms/Loading/LoadedProgram.cs",
+            "ActorLab.BrowserPrograms/ProgramApplication.cs",
+            "ActorLab.BrowserPrograms/ProgramRun.cs",
+            "ActorLab.BrowserPrograms/Settings/SystemSettings.cs",
             "ActorLab.Lab/CommandLine/LearnCommand.cs",
             "ActorLab.Lab/CommandLine/UpCommand.cs",
             "ActorLab.Lab/Kinds/ApplicationLab.cs",
             "ActorLab.Lab/Lessons/LessonSetUp.cs",
             "ActorLab.Site/Making/ActorSources.cs",
             "ActorLab.Site/Making/AkkaPack.cs",
-            "ActorLab.Site/Making/LessonShelf.cs",
-            "ActorLab.Site/Making/SiteMaker.cs",
+            "ActorLab.Site/Making/Packs.cs",
         ],
         SourceProject.All.SelectMany(project => project.Files())
             .Where(file => !ItsOwn.Concat(WithOtherBanks).Any(place => file.Path.StartsWith(place, StringComparison.Ordinal)))

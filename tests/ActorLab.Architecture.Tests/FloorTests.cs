@@ -26,7 +26,7 @@ public sealed class FloorTests
 
     [Theory]
     [InlineData("ActorLab.Inspection", "ActorLab.Cluster")]
-    [InlineData("ActorLab.BrowserBank", "ActorLab.Applications")]
+    [InlineData("ActorLab.BrowserCluster", "ActorLab.Applications")]
     [InlineData("ActorLab.Testing", "ActorLab.Applications")]
     public void A_project_builds_without(string project, string other) => Assert.DoesNotContain(other, AllBelow(project));
 

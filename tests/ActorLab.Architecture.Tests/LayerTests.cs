@@ -16,11 +16,9 @@ public sealed class LayerTests
         ["ActorLab.Console"] = ["ActorLab.Core"],
         ["ActorLab.Seeded"] = [],
         ["ActorLab.Agent"] = ["ActorLab.Seeded"],
-        ["ActorLab.Bank"] = [],
-        ["ActorLab.BankNode"] = ["ActorLab.Bank", "ActorLab.Agent"],
+        ["ActorLab.Bank"] = ["ActorLab.Agent"],
         ["ActorLab.Cluster"] = ["ActorLab.Core", "ActorLab.Console"],
         ["ActorLab.Inspection"] = ["ActorLab.Core", "ActorLab.Checking", "ActorLab.Console", "ActorLab.Workbench", "ActorLab.Agent"],
-        ["ActorLab.BankCommands"] = ["ActorLab.Core", "ActorLab.Console", "ActorLab.Workbench", "ActorLab.Inspection"],
         ["ActorLab.Testing"] =
         [
             "ActorLab.Core", "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Agent", "ActorLab.Workbench", "ActorLab.Controller",
@@ -50,7 +48,6 @@ public sealed class LayerTests
             "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation",
             "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Exhibits",
             "ActorLab.Agent", "ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded", "ActorLab.Playground", "ActorLab.Inspection",
-            "ActorLab.BankCommands",
         ],
         ["ActorLab.Playground"] =
         [
@@ -62,22 +59,17 @@ public sealed class LayerTests
             "ActorLab.Core", "ActorLab.Console", "ActorLab.Workbench", "ActorLab.Seeded", "ActorLab.Agent",
             "ActorLab.Inspection", "ActorLab.Playground",
         ],
-        ["ActorLab.BrowserBank"] =
-        [
-            "ActorLab.Core", "ActorLab.Console", "ActorLab.Workbench", "ActorLab.Seeded", "ActorLab.Agent", "ActorLab.Inspection",
-            "ActorLab.Bank", "ActorLab.BankCommands", "ActorLab.Playground", "ActorLab.Exhibits", "ActorLab.BrowserCluster",
-        ],
         ["ActorLab.BrowserPrograms"] =
         [
             "ActorLab.Core", "ActorLab.Console", "ActorLab.Workbench", "ActorLab.Seeded", "ActorLab.Agent", "ActorLab.Inspection",
             "ActorLab.Cluster", "ActorLab.Controller", "ActorLab.Applications", "ActorLab.Playground", "ActorLab.BrowserCluster",
-            "ActorLab.BrowserBank",
+            "ActorLab.Exhibits",
         ],
         ["ActorLab.Site"] =
         [
             "ActorLab.Core", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Playground",
-            "ActorLab.Cluster", "ActorLab.Console", "ActorLab.Exhibits", "ActorLab.Seeded", "ActorLab.Bank", "ActorLab.BrowserCluster",
-            "ActorLab.BrowserBank", "ActorLab.BrowserPrograms",
+            "ActorLab.Cluster", "ActorLab.Console", "ActorLab.Exhibits", "ActorLab.Seeded", "ActorLab.Applications",
+            "ActorLab.BrowserCluster", "ActorLab.BrowserPrograms",
         ],
         ["pbm"] = ["ActorLab.Console", "ActorLab.Core"],
     };

@@ -1,7 +1,8 @@
-using ActorLab.BrowserBank;
 using ActorLab.BrowserCluster;
+using ActorLab.BrowserPrograms;
 using ActorLab.Console;
 using ActorLab.Inspection;
+using BankSources = ActorLab.Applications.BankSources;
 
 namespace ActorLab.Tests.Playground;
 
@@ -33,8 +34,8 @@ public sealed class AkkaSettingsTests
 
         Assert.Equal([4, 5, 6, 6, 7, 9], settings.Ignored.Where(key => key.Kind == IgnoredAs.Overridden).Select(key => key.Line));
         Assert.Contains(new($"{Resolver}.activ-strategy", 11, IgnoredAs.Unknown, "Did you mean active-strategy?"), settings.Ignored);
-        Assert.Equal(["web", "back end"], new BranchSettings(settings).For("n1", ["n1"]).GetStringList("akka.cluster.roles"));
-        Assert.Equal(["web"], new BranchSettings(settings).For("n2", ["n1"]).GetStringList("akka.cluster.roles"));
+        Assert.Equal(["web", "back end"], HoconSetting.ToConfig(settings.UsedBy("n1")).GetStringList("akka.cluster.roles"));
+        Assert.Equal(["web"], HoconSetting.ToConfig(settings.UsedBy("n2")).GetStringList("akka.cluster.roles"));
         Assert.Equal(
             $"akka.cluster.roles = [web, back end]\n{Resolver}.stable-after = 7s\nn2.akka.cluster.roles = [web]\n", settings.ForLink);
     }
@@ -52,7 +53,7 @@ public sealed class AkkaSettingsTests
         Assert.Equal(reason, OfBank($"akka.{setting}").Ignored.SingleOrDefault()?.Reason);
 
     [Fact]
-    public void All_of_the_banks_own_settings_take_effect() => Assert.Empty(OfBank(Bank.BankSettings.Editable).Ignored);
+    public void All_of_the_banks_own_settings_take_effect() => Assert.Empty(OfBank(BankSources.Files[BankSources.Settings]).Ignored);
 
     [Theory]
     [InlineData("""akka.home = "https://bob:Tiger4711@example/" """)]
@@ -139,7 +140,7 @@ public sealed class AkkaSettingsTests
         var settings = OfBank("akka.cluster.seed-nodes = []");
 
         Assert.Equal(1, Assert.Single(settings.Ignored).Line);
-        Assert.Single(new BranchSettings(settings).For("n2", ["n1"]).GetStringList(SettingRules.SeedNodes));
+        Assert.Empty(settings.UsedBy("n2"));
     }
 
     [Fact]
@@ -186,12 +187,13 @@ public sealed class AkkaSettingsTests
                 text = text.Remove(place, random.Next(3)).Insert(place, $"{marks[random.Next(marks.Length)]}");
             }
 
-            var error = Record.Exception(() => seed % 2 == 0 ? OfBank(text) : OfProgram(text).OwnOf("n2") as object);
+            var error = Record.Exception(() =>
+                seed % 2 == 0 ? OfBank(text) : HoconSetting.ToConfig(OfProgram(text).UsedBy("n2")) as object);
             Assert.True(error is null or BadInput, $"Seed {seed}: {error}\n{text}");
         }
     }
 
-    private static NodeSettings OfBank(string text) => new(text, new BranchRules());
+    private static NodeSettings OfBank(string text) => new(text, new BankRules());
 
     private static NodeSettings OfProgram(string? text) => new(text, new SettingRules());
 }

@@ -1,6 +1,4 @@
-using ActorLab.BankCommands;
-using ActorLab.BrowserBank;
-using ActorLab.BrowserCluster;
+using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Inspection;
 
@@ -12,11 +10,11 @@ public sealed class BankTuningTests
     private static readonly string[] Nodes = ["n1", "n2"];
 
     [Fact]
-    public void They_win_over_the_settings_of_the_bank()
+    public void They_become_keys_of_Akka_and_seed_nodes()
     {
         var tuning = BankTuning.Parse("seed-nodes=n2 downing-provider-class=none gossip-interval=300ms", Nodes);
-        var cluster = new BranchSettings(new NodeSettings(null, new BranchRules())).For("n1", Nodes, tuning).GetConfig("akka.cluster");
-        Assert.Equal(["akka.tcp://bank@n2:2552"], cluster.GetStringList("seed-nodes"));
+        var cluster = HoconSetting.ToConfig(tuning.Settings).GetConfig("akka.cluster");
+        Assert.Equal(["n2"], tuning.Seeds!);
         Assert.Equal("", cluster.GetString("downing-provider-class"));
         Assert.Equal(TimeSpan.FromMilliseconds(300), cluster.GetTimeSpan("gossip-interval"));
     }
@@ -25,9 +23,9 @@ public sealed class BankTuningTests
     public void A_node_can_have_a_role_and_a_lease()
     {
         var tuning = BankTuning.Parse("roles=core split-brain-resolver.active-strategy=lease-majority", Nodes);
-        var config = new BranchSettings(new NodeSettings(null, new BranchRules())).For("n1", Nodes, tuning);
+        var config = HoconSetting.ToConfig(tuning.Settings);
         Assert.Equal(["core"], config.GetStringList("akka.cluster.roles"));
-        Assert.Contains(nameof(SharedLease), config.GetString("bank.lease.lease-class"), StringComparison.Ordinal);
+        Assert.Equal("bank.lease", config.GetString("akka.cluster.split-brain-resolver.lease-majority.lease-implementation"));
     }
 
     [Theory]

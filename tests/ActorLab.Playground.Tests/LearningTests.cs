@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using ActorLab.BrowserBank;
+using ActorLab.BrowserPrograms;
 using ActorLab.Playground;
 using ActorLab.Workbench;
 

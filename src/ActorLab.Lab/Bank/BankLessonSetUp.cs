@@ -1,5 +1,4 @@
 using ActorLab.Applications;
-using ActorLab.BankCommands;
 using ActorLab.Console;
 using ActorLab.Controller;
 using ActorLab.Core;

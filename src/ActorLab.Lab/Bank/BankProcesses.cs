@@ -1,39 +1,16 @@
-using System.Text.Json.Nodes;
-using ActorLab.Agent;
 using ActorLab.Applications;
-using ActorLab.BankCommands;
 using ActorLab.Console;
 using ActorLab.Controller;
-using ActorLab.Core;
 using ActorLab.Inspection;
 
 namespace ActorLab.Lab;
 
 /// <summary>Carries out the commands of <c>bank</c> on the lab's processes.</summary>
-internal sealed class BankProcesses(
-    AppNodes app, LiveApp users, Supervisor supervisor, NodeSurvey survey, NodeStarter starter, LabShape shape)
-    : IBankHost
+internal sealed class BankProcesses(AppNodes app, LiveApp users, Supervisor supervisor, NodeStarter starter, LabShape shape) : IBankHost
 {
-    /// <summary>The key of the description's one counter of tickets.</summary>
-    private const string Tickets = "tickets-0";
-
     public IEnumerable<string> Nodes => supervisor.Names;
 
     public bool CanEraseJournal => shape.Store == "sqlite" && !app.Application.Request.KeepsJournal;
-
-    public string Asked(string? node) => survey.Asked(node);
-
-    public async Task<long?> Ask(string node, BankRequest request, TimeSpan limit, CancellationToken stopped)
-    {
-        var order = new OperationOrder(BankPalette.Name, request.Name, request.Account, request.Amount, limit);
-        var ended = await users.Operate(request.Watched(node, Tickets), order, stopped).ConfigureAwait(false);
-        return ended.Outcome switch
-        {
-            Outcome.Ok => (long)(JsonNode)ended.Reply!,
-            Outcome.Failed => throw new CommandFailed(ended.Reason),
-            _ => null,
-        };
-    }
 
     public void Configure(ClusterTuning tuning) => app.Tuning = tuning;
 

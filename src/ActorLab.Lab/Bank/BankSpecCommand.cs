@@ -1,5 +1,4 @@
 using ActorLab.Applications;
-using ActorLab.BankCommands;
 using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Controller;
@@ -11,10 +10,11 @@ namespace ActorLab.Lab;
 internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, AppRequest request, FaultRecord record, int nodes)
     : SpecCommand(folder)
 {
-    private const string Sources = "bank/";
-
-    protected override PlayedStep? StepOf(long at, string palette, string command, CommandContext c) =>
-        PlayedRequest.StepOf(at, palette, command, c);
+    protected override PlayedStep? StepOf(long at, string palette, string command, CommandContext c) => (palette, command) switch
+    {
+        ("bank", not ("wait" or "defaults")) or (OperationPalettes.Client, _) => new PlayedStep.LeftOut(at, $"{palette} {command}"),
+        _ => PlayedStep.OfCommand(at, palette, command),
+    };
 
     protected override Task<(SavedSpec, Dictionary<string, string>)> Write(string? scenario, XunitVersion xunit, CancellationToken stopped)
     {
@@ -23,15 +23,17 @@ internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, AppRequest
             throw new BadInput(Suggest.Unknown("scenario", scenario, [app.Plan.Name]));
         }
 
-        IEnumerable<PlayedStep> steps =
-        [
-            .. GivenSettings().Select(what => new PlayedStep.LeftOut(0, $"{what}, which you can put into SpecOptions.Config")),
-            .. Typed,
-            .. record.All.Select(fault => new PlayedStep.Fault(fault.At, fault.Action)),
-        ];
+        // The lab may have run for hours before its first fault.
+        var began = (record.All.FirstOrDefault()?.At ?? 0) - (long)PlayedCluster.Afterwards.TotalMicroseconds;
+        var played = new PlayedCluster($"global::{BuiltInApp.Type}", nodes, record.All, began, Ended: began)
+        {
+            Switches = ["--nodes", $"{nodes}"],
+        };
+        List<string> leftOut = [.. GivenSettings(), .. Typed.OfType<PlayedStep.LeftOut>().Select(step => step.What).Distinct()];
+        var test = played.ToTest(leftOut);
         var broken = app.Verdicts().Where(verdict => verdict.Verdict == VerdictKind.Violated).Select(verdict => verdict.Name);
-        var spec = new PlayedBank(nodes, [.. steps.OrderBy(step => step.At)], [.. broken]).ToSpec(xunit);
-        return Task.FromResult((spec, spec.ToProject(ReadSources())));
+        var text = ProgramSpecText.Source($"the package {xunit.Kit}", xunit, broken, leftOut, test);
+        return Task.FromResult((new SavedSpec(ProgramSpecText.Name, text, leftOut, xunit), ProjectOf(text, xunit)));
     }
 
     /// <summary>Their values may be secrets, so a spec only names them. The bank's arguments are its HOCON files.</summary>
@@ -41,14 +43,14 @@ internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, AppRequest
         .. request.Settings.Keys.Select(key => $"the setting {key}"),
     ];
 
-    private static Dictionary<string, string> ReadSources()
+    private static Dictionary<string, string> ProjectOf(string spec, XunitVersion xunit)
     {
-        var assembly = typeof(BankSpecCommand).Assembly;
-        var names = assembly.GetManifestResourceNames().Where(name => name.StartsWith(Sources, StringComparison.Ordinal));
-        return names.ToDictionary(name => name[Sources.Length..], name =>
-        {
-            using var reader = new StreamReader(assembly.GetManifestResourceStream(name)!);
-            return reader.ReadToEnd();
-        });
+        var files = BankSources.Files.ToDictionary(
+            file => file.Key == BankSources.Description ? $"description/{file.Key}" : $"src/{file.Key}",
+            file => ProgramSpecText.WithoutDirectives(file.Value));
+        files[$"{ProgramSpecText.Name}.cs"] = spec;
+        files[$"{ProgramSpecText.Name}.csproj"] =
+            ProgramSpecText.Project("Specs", [.. xunit.PackageReferences, $"""<ProjectReference Include="src/{BankSources.Project}" />"""]);
+        return files;
     }
 }

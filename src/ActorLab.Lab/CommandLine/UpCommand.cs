@@ -1,6 +1,5 @@
 using System.CommandLine;
 using ActorLab.Applications;
-using ActorLab.BankCommands;
 using ActorLab.Cluster;
 using ActorLab.Console;
 using ActorLab.Controller;

@@ -1,5 +1,4 @@
 using ActorLab.Applications;
-using ActorLab.BankCommands;
 using ActorLab.Console;
 using ActorLab.Controller;
 using ActorLab.Core;
@@ -47,7 +46,7 @@ internal sealed class ApplicationLab : AkkaLab
 
     private NodeAdder Adder => new(_app, Parts.Supervisor, Parts.Setup, Parts.Folder, Parts.Faults, Starter);
 
-    private BankProcesses Bank => new(_app, _users, Parts.Supervisor, Parts.Survey, Starter, Parts.Options.Shape);
+    private BankProcesses Bank => new(_app, _users, Parts.Supervisor, Starter, Parts.Options.Shape);
 
     private IReadOnlyList<Palette> CommonPalettes =>
     [
@@ -61,10 +60,20 @@ internal sealed class ApplicationLab : AkkaLab
         Live.Messages.Palette,
     ];
 
-    public override IReadOnlyList<Palette> Palettes() => _app.Application.IsBuiltIn
-        ? new BankSpecCommand(Parts.Folder, _users, _app.Application.Request, Live.Record, Parts.Survey.Ids.Count)
-            .AddTo([.. CommonPalettes, new BankPalette(Bank).Palette])
-        : CommonPalettes;
+    public override IReadOnlyList<Palette> Palettes()
+    {
+        var application = _app.Application;
+        if (application.Description is null)
+        {
+            return CommonPalettes;
+        }
+
+        var operations = new OperationPalettes(application.Workloads, application.Commands, _users);
+        return application.IsBuiltIn
+            ? new BankSpecCommand(Parts.Folder, _users, application.Request, Live.Record, Parts.Survey.Ids.Count)
+                .AddTo(operations.AddTo(CommonPalettes, BankOperator.CommandsOver(Bank)))
+            : operations.AddTo(CommonPalettes, additions: []);
+    }
 
     public override LessonSession? LessonsOver(IReadOnlyList<Palette> palettes) => _app.Application.IsBuiltIn
         ? new LessonSession(

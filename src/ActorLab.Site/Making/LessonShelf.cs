@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using ActorLab.BrowserBank;
+using ActorLab.BrowserPrograms;
 using ActorLab.Cluster;
 using ActorLab.Controller;
 using ActorLab.Exhibits;
@@ -77,7 +77,7 @@ internal static class LessonShelf
                 {
                     ["owner"] = owner.Families[0].Name,
                     ["form"] = form.Name,
-                    ["onAkka"] = name == BankSetup.Replicator,
+                    ["onAkka"] = name == ClusterLessonHost.Replicator,
                     ["settings"] = SettingsOf(form, LessonPlan.UsualNodes, []),
                 };
             }

@@ -2,8 +2,6 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using ActorLab.BrowserCluster;
-using ActorLab.BrowserPrograms;
 using ActorLab.Controller;
 using ActorLab.Playground;
 
@@ -16,8 +14,8 @@ namespace ActorLab.Site;
 /// <remarks>
 /// The page starts with <c>runtime</c> and <c>lean</c>, which is trimmed to what the lab's own algorithms use. For a reader's code and for
 /// files it takes <c>whole</c> instead, and it adds the others when the engine misses one of their assemblies.
-/// Akka.Cluster runs on <c>runtime</c> and <c>akka</c> alone. A reader's actors need nothing to be trimmed: they are compiled against
-/// <c>exhibits</c> and <c>akka-modules</c>, and run with <c>akka-host</c> too, whose hooked assemblies replace those of the others.
+/// A reader's program is compiled against <c>exhibits</c> and <c>akka-modules</c>, and runs with <c>akka-host</c> too, whose hooked
+/// assemblies replace those of the others. <c>akka</c> is all of that in one pack, trimmed to what the precompiled bank uses.
 /// Size does not matter on loopback, so only a published site is trimmed and compressed.
 /// </remarks>
 internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
@@ -49,16 +47,13 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
     /// <summary>What a reader's Akka.NET code may refer to, beside the assemblies that the exhibits use.</summary>
     private static readonly string[] Modules = [.. ProgramLibraries.OfPackages.Except(Exhibits)];
 
-    /// <summary>What only the engine for that code has.</summary>
-    private static readonly string[] Host =
-        [.. AkkaPack.Assemblies.Concat(AkkaPack.ForPrograms).Except([.. Modules, .. Exhibits, .. Signatures])];
-
     /// <summary>Their handlers report the lines that they run.</summary>
     private static readonly string[] WithRoles = ["ActorLab.Algorithms", "ActorLab.Exhibits"];
 
     /// <summary>The assemblies of other people's packages.</summary>
     public static IEnumerable<string> Libraries => Engine.Concat(Signatures).Concat(Exhibits).Concat(CommandLine).Concat(Compiler)
-        .Union([.. Modules, .. Host, .. ProgramLibraries.Extras]).Where(name => !name.StartsWith("ActorLab.", StringComparison.Ordinal));
+        .Union([.. Modules, .. AkkaPack.Host, .. ProgramLibraries.Extras])
+        .Where(name => !name.StartsWith("ActorLab.", StringComparison.Ordinal));
 
     /// <summary>Adds the packs to the site, and returns their list for the page.</summary>
     public JsonObject Add()
@@ -67,49 +62,50 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
         var whole = FilesOf(inputs.Framework.Select(path => Path.GetFileNameWithoutExtension(path)).Concat(Engine));
         var signatures = FilesOf(Signatures);
         List<SiteFile> runtime = [.. Runtime.Select(name => new SiteFile(name, File.ReadAllBytes(Path.Combine(inputs.Native, name))))];
+        List<SiteFile> forPrograms = [.. whole, .. signatures, .. FilesOf([.. Exhibits, .. Modules, .. AkkaPack.Host])];
+        var hooked = new Lazy<List<SiteFile>>(() => [.. AkkaPack.WithHooks(forPrograms), .. AkkaPack.CompileBank(inputs)]);
         (string Name, List<SiteFile> Files)[] packs =
         [
             ("lean", [.. whole.Where(file => file.Name != NotInLean), .. signatures]),
             ("runtime", runtime), ("whole", whole), ("signatures", signatures),
             ("exhibits", FilesOf(Exhibits)), ("commands", FilesOf(CommandLine)), ("compiler", FilesOf(Compiler)),
-            ("akka", [.. whole.Where(file => file.Name != NotInLean), .. FilesOf(AkkaPack.Assemblies)]),
             ("akka-modules", FilesOf(Modules)), ("extras", FilesOf(ProgramLibraries.Extras)),
-            ("akka-host", [.. whole, .. FilesOf([.. Exhibits, .. Modules, .. Host])]),
         ];
-        return new JsonObject(packs.Select(pack => KeyValuePair.Create(pack.Name, (JsonNode?)Add(pack.Name, pack.Files))));
+        var list = new JsonObject();
+        foreach (var (name, files) in packs)
+        {
+            list[name] = Add(name, files, () => files);
+        }
+
+        list["akka"] = Add("akka", forPrograms.FindAll(AkkaPack.MayServeBank), () => hooked.Value.FindAll(AkkaPack.MayServeBank));
+        list["akka-host"] = Add("akka-host", forPrograms, () => hooked.Value.FindAll(
+            file => !forPrograms.Contains(file) || AkkaPack.Host.Contains(Path.GetFileNameWithoutExtension(file.Name))));
+        return list;
 
         List<SiteFile> FilesOf(IEnumerable<string> names) =>
             [.. names.Select(name => new SiteFile($"{name}.dll", name == DatabaseShell.Name ? shell : ForBrowser(inputs, name)))];
     }
 
     /// <summary>The name of its file has a hash of what it is made from, so that no cache mixes two versions.</summary>
-    private JsonObject Add(string name, List<SiteFile> files)
+    private JsonObject Add(string name, List<SiteFile> files, Func<List<SiteFile>> make)
     {
         var hash = Convert.ToHexStringLower(SHA256.HashData(Join(files)))[..12];
         var path = $"engine/{name}.{hash}.pack";
         if (isPublished)
         {
             // The trimmer uses one processor, so it runs while the puzzles are solved.
-            var pack = Task.Run(() => inputs.Cache.Get(name, hash, () => Smallest(name, Hooked(name, files))));
+            var pack = Task.Run(() => inputs.Cache.Get(name, hash, () => Smallest(name, make())));
             site.Add(path, pack.GetAwaiter().GetResult);
         }
         else
         {
-            site.Add(path, () => Compress(Hooked(name, files), CompressionLevel.NoCompression));
+            site.Add(path, () => Compress(make(), CompressionLevel.NoCompression));
         }
 
         var isAddedOnDemand = name is not ("lean" or "akka" or "akka-modules" or "akka-host");
         var assemblies = files.Where(file => isAddedOnDemand && file.Name.EndsWith(".dll", StringComparison.Ordinal));
         return new JsonObject { ["file"] = path, ["assemblies"] = assemblies.ToJson(file => Path.GetFileNameWithoutExtension(file.Name)) };
     }
-
-    private static List<SiteFile> Hooked(string name, List<SiteFile> files) => name switch
-    {
-        "akka" => AkkaPack.WithHooks(files, typeof(LoopHooks), typeof(OneThreadHooks), typeof(MessageHooks)),
-        "akka-host" => AkkaPack.WithHooks(files, ProgramHooks.Owners)
-            .FindAll(file => !files.Contains(file) || Host.Contains(Path.GetFileNameWithoutExtension(file.Name))),
-        _ => files,
-    };
 
     private byte[] Smallest(string name, List<SiteFile> files) => name switch
     {
@@ -146,10 +142,6 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
     private static JsonArray EntryOf(SiteFile file) => new(
         file.Name, file.Bytes.Length, file.Tables.ToJson(table => new JsonArray(table.Start, table.Rows, table.Width, table.DeltaColumns)));
 
-    private static byte[] ForBrowser(Inputs inputs, string name) => UnreadParts.Clear(name switch
-    {
-        _ when WithRoles.Contains(name) => LineMarks.Add(inputs.Read(name), inputs.Read),
-        AkkaPack.BuiltInActors => GuardCalls.AddLines(inputs.Read(name), inputs.Read),
-        _ => inputs.Read(name),
-    });
+    private static byte[] ForBrowser(Inputs inputs, string name) =>
+        UnreadParts.Clear(WithRoles.Contains(name) ? LineMarks.Add(inputs.Read(name), inputs.Read) : inputs.Read(name));
 }

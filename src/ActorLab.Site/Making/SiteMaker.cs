@@ -49,7 +49,6 @@ internal static class SiteMaker
         gallery["akkaVersion"] = typeof(Akka.Actor.ActorSystem).Assembly.GetName().Version!.ToString(3);
         site.Add("gallery.pack", () => Openings.Packed(gallery.ToJsonString()));
         site.Add("figures.json", () => File.ReadAllBytes(inputs.InRepository("docs/figures/figures.json")));
-        site.Add("bank.hocon", () => Bank.BankSettings.Editable);
         site.Add("akka-questions.json", () => File.ReadAllBytes(inputs.InRepository("src/ActorLab.Site/Making/akka-questions.json")));
         site.Add("THIRD-PARTY.txt", () => Licences(inputs));
         return site;

@@ -34,6 +34,28 @@ internal static class Trimmer
         </linker>
         """;
 
+    /// <summary>
+    /// What Akka's engine reaches by reflection: the types in the settings of Akka.Streams, which Akka.Hosting always adds, and what it
+    /// writes as JSON, which is the agent's answers and the faults of a saved spec.
+    /// </summary>
+    private const string ByReflection = """
+        <linker>
+          <assembly fullname="Akka.Streams">
+            <type fullname="Akka.Streams.Serialization.StreamRefSerializer" />
+            <type fullname="Akka.Streams.Implementation.StreamRef.*" preserve="nothing" />
+          </assembly>
+          <assembly fullname="ActorLab.Agent">
+            <type fullname="&lt;&gt;f__AnonymousType*" />
+          </assembly>
+          <assembly fullname="ActorLab.Core">
+            <type fullname="ActorLab.Core.FaultAction*" />
+            <type fullname="ActorLab.Core.Link*" />
+            <type fullname="ActorLab.Core.Wait*" />
+            <type fullname="ActorLab.Core.CollectionJson*" />
+          </assembly>
+        </linker>
+        """;
+
     /// <summary>Returns all members of the roots, and of the other assemblies only what the roots can reach.</summary>
     /// <param name="inputs">Has the trimmer.</param>
     /// <param name="assemblies">All that the roots may need.</param>
@@ -48,7 +70,7 @@ internal static class Trimmer
             var trimmed = folder.CreateSubdirectory("trimmed").FullName;
             assemblies.ForEach(file => File.WriteAllBytes(Path.Combine(given, file.Name), file.Bytes));
             var entry = Path.Combine(folder.FullName, "entry.xml");
-            File.WriteAllText(entry, keepsEngine ? EngineEntry : "<linker />");
+            File.WriteAllText(entry, keepsEngine ? EngineEntry : ByReflection);
             foreach (var name in roots.Concat(Tools))
             {
                 // The resources are the files of reports, which only the whole engine reads.
@@ -62,6 +84,7 @@ internal static class Trimmer
                 .. FeaturesLeftOut.SelectMany(feature => new[] { "--feature", feature, "false" }),
                 "--feature", "System.Globalization.Invariant", "true", "-x", entry,
                 "--feature", "System.TimeZoneInfo.Invariant", keepsEngine ? "true" : "false", // Roles have no calendar.
+                "--keep-metadata", keepsEngine ? "none" : "parametername", // JSON needs those of constructors.
             ]);
             foreach (var file in Directory.GetFiles(trimmed, "System.*.dll"))
             {

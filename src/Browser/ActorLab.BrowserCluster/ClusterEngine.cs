@@ -17,13 +17,11 @@ internal sealed record SearchReport(RecordLine[] Lines);
 
 /// <summary>Answers the page's requests, in the protocol of the algorithms' <see cref="Engine"/>. It holds one run or lesson.</summary>
 /// <param name="report">Tells the page how far a long answer is.</param>
-/// <param name="builtIn">Runs until a program is loaded.</param>
-/// <param name="loadProgram">Loads a compiled program; null in the small engine, which runs none.</param>
+/// <param name="load">Loads a reader's compiled program, or for null the one that comes with the engine.</param>
 /// <param name="hostOf">Makes the host of a lesson, given also its file on the site.</param>
 public sealed class ClusterEngine(
     Action<string> report,
-    IPageApplication builtIn,
-    Func<Compiled, IPageApplication>? loadProgram,
+    Func<Compiled?, IPageApplication> load,
     Func<Workbench.LessonPlan, JsonNode, BrowserLessonHost> hostOf)
 {
     private const int MaxMomentsAtOnce = 20;
@@ -32,7 +30,7 @@ public sealed class ClusterEngine(
     private BrowserLessonHost? _host;
     private IPageApplication? _program;
 
-    private IPageApplication Application => _program ?? builtIn;
+    private IPageApplication Application => _program ??= load(null);
 
     private LessonDesk Lessons => field ??= new((plan, source) => _host = hostOf(plan, source));
 
@@ -47,7 +45,7 @@ public sealed class ClusterEngine(
         PageRequest.Command command => Execute(command),
         FrameRequest move => Move(move),
         PageRequest.Reply reply => Run.Now.ReplyTo(reply.Id),
-        PageRequest.Mask mask => SharedRun.Answer(mask, SettingsToShare(mask)?.Sources, Application.Typed),
+        PageRequest.Mask mask => SharedRun.Answer(mask, SettingsToShare(mask)?.Sources, _program?.Typed),
         PageRequest.MaskTexts picture => SharedRun.MaskTexts(picture),
         PageRequest.Spec spec => Application.ToSpec(Run, spec),
         PageRequest.Lesson lesson => Learn(lesson),
@@ -63,7 +61,7 @@ public sealed class ClusterEngine(
     {
         var code = request.Assembly is { } text ? Compiled.Parse(text) : null;
         _run = null;
-        _program = code is null ? null : loadProgram!(code);
+        _program = code is null ? null : load(code);
         return null;
     }
 
@@ -105,7 +103,7 @@ public sealed class ClusterEngine(
                 {
                     Run.Restore(move);
                 }
-                catch (BadInput) when (Application.IsOwn && Run.Now.Ending is not null)
+                catch (BadInput) when (Run.Now.Ending is not null)
                 {
                     break; // The frame says why the run has ended.
                 }

@@ -1,9 +1,12 @@
 using System.Runtime.InteropServices.JavaScript;
 using System.Runtime.Versioning;
+using System.Text.Json.Nodes;
+using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
 
-/// <summary>The engine as the web worker sees it. It is the cluster's, with what a reader's code needs.</summary>
+/// <summary>The engine as the web worker sees it.</summary>
 [SupportedOSPlatform("browser")]
 internal static partial class Browser
 {
@@ -18,8 +21,11 @@ internal static partial class Browser
         _ = new EventLoop(0);
         LoopHooks.Install(ProgramHooks.Owners);
         Agent.GenericHostObserver.Install();
-        return BrowserBank.BankEngine.Create(Report, code => new ProgramApplication(code), source => new ProgramLessonHost(source, Report));
+        return new ClusterEngine(Report, code => code is null ? new PrecompiledBank() : new ProgramApplication(code), HostOf);
     }
+
+    private static BrowserLessonHost HostOf(LessonPlan plan, JsonNode source) =>
+        plan.Run is [ProgramCourse.Name] ? new ProgramLessonHost(source, Report) : new ClusterLessonHost(plan, Report);
 
     [JSImport("report", "worker")]
     private static partial void Report(string progress);

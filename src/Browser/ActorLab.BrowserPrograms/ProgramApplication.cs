@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorLab.Agent;
+using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Playground;
@@ -9,17 +10,23 @@ using Akka.Dispatch;
 namespace ActorLab.BrowserPrograms;
 
 /// <summary>
-/// A reader's program, as <c>dotnet run</c> would run it. Each node is a <see cref="ProgramProcess"/> that calls its <c>Main</c>. The
+/// A program, as <c>dotnet run</c> would run it. Each node is a <see cref="ProgramProcess"/> that calls its <c>Main</c>. The
 /// <see cref="ProgramHooks"/> give that process its console, environment and files, and put <see cref="SystemSettings"/> before those of
 /// each actor system that it creates. If the program has a description, <see cref="DescribedClients"/> run it as a simulation does.
 /// </summary>
-internal sealed class ProgramApplication : IPageApplication
+public class ProgramApplication : IPageApplication
 {
     private readonly LoadedProgram _program;
 
     /// <exception cref="BadInput">Its description cannot be used.</exception>
     public ProgramApplication(Compiled code)
+        : this(new LoadedProgram(code))
     {
+    }
+
+    private protected ProgramApplication(LoadedProgram program)
+    {
+        _program = program;
         AssemblyFallback.Has = ProgramLibraries.Has;
         NodeAgent.Find = () => ProgramProcess.Current?.Agent;
         OwnEnvironment.Exiting = exitCode => ProgramProcess.Current?.Exit(exitCode);
@@ -29,41 +36,54 @@ internal sealed class ProgramApplication : IPageApplication
         Waits.RunningProcess = () => ProgramProcess.Current!;
         Waits.IsInPlainHandler = () =>
             InternalCurrentActorCellKeeper.Current is not null && TaskScheduler.Current is not ActorTaskScheduler;
-        _program = new LoadedProgram(code);
     }
 
-    public bool IsOwn => true;
+    public bool IsOwn => this is not PrecompiledBank;
 
     public IReadOnlyDictionary<string, bool> Typed => _program.Typed;
 
     /// <summary>A description says how many nodes there are, and only a description has clients.</summary>
-    public SettingFrame[] Parameters =>
+    public virtual SettingFrame[] Parameters =>
         Array.FindAll(ClusterSetup.Parameters, parameter => parameter.Name == (_program.Manifest is null ? "nodes" : "rate"));
 
-    public bool IsOfProgram(System.Reflection.Assembly assembly) => OwnAssemblies.Has(assembly);
+    public bool IsOfProgram(System.Reflection.Assembly assembly) => _program.Assemblies.Contains(assembly);
 
-    public string SummaryOf(ClusterSetup setup) => _program.Manifest is { } manifest
+    public virtual string SummaryOf(ClusterSetup setup) => _program.Manifest is { } manifest
         ? $"Your program, with the clients and checks of {manifest.Type}."
         : "Your program.";
 
-    public NodeSettings SettingsOf(string? hocon) => new(hocon, new SettingRules
+    public virtual NodeSettings SettingsOf(string? hocon) => new(hocon, new SettingRules
     {
         KeepsAddresses = _program.Manifest is null && (_program.Nodes.Count > 1 || _program.NeedsOwnAddresses),
     });
 
-    public IApplicationRun Begin(LiveCluster cluster) => new ProgramRun(cluster, _program);
+    public IApplicationRun Begin(LiveCluster cluster) => new ProgramRun(cluster, ProgramFor(cluster.Setup));
 
-    public IEnumerable<Palette> PalettesOf(ClusterSetup setup, Func<LiveCluster> reach)
+    public IReadOnlyList<Palette> AddPalettes(IReadOnlyList<Palette> ofCluster, ClusterSetup setup, Func<LiveCluster> reach)
     {
         ProgramRun Run() => (ProgramRun)reach().Application;
-        var program = new ProgramCommands(Run).Palette;
-        return _program.Manifest is null ? [program] : [program, new ClientCommands(() => Run().Clients!).Palette];
+        List<Palette> palettes = [.. ofCluster, new ProgramCommands(Run).Palette];
+        if (ProgramFor(setup).Manifest is not { } manifest)
+        {
+            return palettes;
+        }
+
+        if (_program.IsBank && setup.Lesson == LessonValues.Replicator)
+        {
+            palettes.Add(NodeReplica.PaletteOver(reach));
+        }
+
+        var host = new TabOperations(reach);
+        Command[] ofBank = _program.IsBank ? BankOperator.CommandsOver(new BankNodes(reach)) : [];
+        return new OperationPalettes(manifest.Workloads, manifest.Commands, host).AddTo(palettes, [host.Finish, .. ofBank]);
     }
 
     public JsonObject ToSpec(ClusterRun run, PageRequest.Spec request)
     {
         var played = (ProgramRun)run.Cluster.Application;
         var printed = played.IsArrangedByLab ? null : new PrintedRuns(run, cluster => [.. ((ProgramRun)cluster.Application).Processes]);
-        return ProgramSpec.Answer(run, _program, printed, request);
+        return ProgramSpec.Answer(run, ProgramFor(run.Setup), printed, request);
     }
+
+    private protected virtual LoadedProgram ProgramFor(ClusterSetup setup) => _program;
 }

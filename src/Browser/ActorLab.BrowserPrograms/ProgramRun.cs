@@ -39,7 +39,15 @@ internal sealed class ProgramRun : IApplicationRun
         ProgramProcess.RunOutside(cluster.Loop.Driver);
 
         // A reader's application may have other clients, other stores, and replicas that lag.
-        Users = new AppWatch(cluster.Judges, startsEmpty: false, RecoveryTime.Min);
+        Users = program.IsPrecompiledBank
+            ? new(cluster.Judges, startsEmpty: true)
+            : new(cluster.Judges, startsEmpty: false, RecoveryTime.Min);
+        if (program.IsBank && cluster.Setup.Lesson is not null)
+        {
+            Lesson = new LessonValues(cluster, node => _processes[node.Name].Agent.IsReady);
+            Tuning = Lesson.Tuning;
+        }
+
         Clients = program.Manifest is null ? null : new DescribedClients(cluster, program, Users, ProcessOf, () => _crash);
     }
 
@@ -51,6 +59,15 @@ internal sealed class ProgramRun : IApplicationRun
     public DescribedClients? Clients { get; }
 
     public OwnLog Log { get; }
+
+    /// <summary>Null outside the lessons on the bank.</summary>
+    public LessonValues? Lesson { get; }
+
+    /// <inheritdoc cref="SystemSettings.Tuning"/>
+    public ClusterTuning Tuning
+    {
+        set => _settings.Tuning = value;
+    }
 
     public bool HasClients => Clients is { HasWorkloads: true };
 
@@ -80,7 +97,7 @@ internal sealed class ProgramRun : IApplicationRun
         var waits = _program.Manifest is null && place < _program.Nodes.Count && !_processes.ContainsKey(node.Name);
         var process = new ProgramProcess(_cluster, node, _program, start, _settings, Log);
         _processes[node.Name] = process;
-        node.IsStandalone = !_settings.HasLabAddresses;
+        node.IsStandalone = !_settings.HasLabAddresses && !_program.IsBank;
         return async () =>
         {
             await Task.Delay(waits ? place * BetweenPrograms : TimeSpan.Zero).ConfigureAwait(false);
@@ -98,7 +115,8 @@ internal sealed class ProgramRun : IApplicationRun
         _awaits.Look(_cluster.Messages.State, reading);
         return frame with
         {
-            OwnLog = Log.Lines,
+            OwnLog = _program.IsPrecompiledBank ? null : Log.Lines, // It prints nothing, and its dead letters would hide the events.
+            Values = Lesson?.Look(living),
             Explanation = frame.Explanation.Length > 0 ? frame.Explanation : [new(AkkaTopic.Calm, [], Explain(living, reading))],
             Program = new ProgramFrame([.. _settings.Replaced], reading, Clients?.Phase ?? ClientsPhase.None),
         };

@@ -1,5 +1,4 @@
-using ActorLab.Bank;
-using ActorLab.BrowserBank;
+using ActorLab.Applications;
 using ActorLab.BrowserCluster;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -20,11 +19,11 @@ internal sealed record ClusterScript(int Nodes, string Settings, int Seconds, pa
 
     public override string ToString() => System.Text.Json.JsonSerializer.Serialize(this);
 
-    /// <summary>Only for the <see cref="ClusterProcess"/>.</summary>
+    /// <summary>Only for the <see cref="PageProcess"/>.</summary>
     public PlayedScript Play()
     {
-        var setup = new ClusterSetup(Seed, Nodes, Accounts: 30, Rate: 4, $"{BankSettings.Editable}\n{Settings}");
-        var run = new ClusterRun(setup, new BranchApplication(), _ => { });
+        var setup = new ClusterSetup(Seed, Nodes, Accounts: 30, Rate: 4, $"{BankSources.Files[BankSources.Settings]}\n{Settings}");
+        var run = new BrowserCluster.ClusterRun(setup, new BrowserPrograms.PrecompiledBank(), _ => { }, recordsMessages: false);
         var truth = new TruthCheck(run.Leases);
         var transcript = new List<string>();
         var waiting = new Queue<TypedLine>(Lines);

@@ -4,7 +4,7 @@ namespace ActorLab.Tests.Playground;
 
 /// <summary>What the page says about its Akka cluster, against what was done to that cluster.</summary>
 [Trait("Tier", "CI")]
-public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper output) : IClassFixture<ClusterProcess>
+public sealed class ExplanationTests(PageProcess cluster, ITestOutputHelper output) : IClassFixture<PageProcess>
 {
     private const string Resolver = "akka.cluster.split-brain-resolver";
 
@@ -90,7 +90,7 @@ public sealed class ExplanationTests(ClusterProcess cluster, ITestOutputHelper o
     [Fact]
     public async Task A_singleton_does_not_wait_for_a_member_that_has_handed_it_over() => Assert.Matches(
         "singleton tickets has run nowhere .* only after n2",
-        await Transcript(new(3, "", 22, new(12, "node stop n1"), new(12.5, "node kill n2"))));
+        await Transcript(new(3, "", 22, new(12, "node stop n1"), new(14.5, "node kill n2"))));
 
     [Fact]
     public async Task A_singleton_that_backs_off_after_its_journal_has_healed_is_named() => Assert.Matches(

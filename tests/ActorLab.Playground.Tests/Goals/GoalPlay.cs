@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using ActorLab.BrowserBank;
 using ActorLab.BrowserCluster;
 using ActorLab.BrowserPrograms;
 using ActorLab.Console;

@@ -1,4 +1,4 @@
-using ActorLab.BrowserBank;
+using ActorLab.BrowserPrograms;
 using ActorLab.Core;
 using ActorLab.Site;
 using ActorLab.Workbench;
@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 namespace ActorLab.Tests.Playground.Goals;
 
 /// <summary>Claim: a lesson calls a goal reached exactly when its stage shows that, and then explains what has really happened.</summary>
-public sealed class RandomGoalTests(GoalProcess process, ITestOutputHelper output) : IClassFixture<GoalProcess>
+public sealed class RandomGoalTests(PageProcess process, ITestOutputHelper output) : IClassFixture<PageProcess>
 {
     private static readonly Course Course = new(Page.Algorithms);
 

@@ -16,6 +16,9 @@ public sealed class BankSpecs
         await using var lab = await LabProcess.Start("--run", "akka", "--nodes", "1");
         await lab.Shows("live verdict", AllHold);
         Assert.Contains("balance is 5", await lab.Succeeds("bank deposit zoë 5"), StringComparison.Ordinal);
+        Assert.Contains("n1 answers: done", await lab.Succeeds("client write account-3 2"), StringComparison.Ordinal);
+        Assert.Matches("n1 answers: [1-9]", await lab.Succeeds("client read account-3"));
+        Assert.Matches("n1 answers: [1-9]", await lab.Succeeds("client call visit"));
         Assert.Equal(2, (await lab.Pbm("live load raft 5")).Exit);
         Assert.Equal(2, (await lab.Pbm("node starve n1 --share 0")).Exit);
         Assert.Equal(2, (await lab.Pbm("cluster down -a nowhere")).Exit);

@@ -15,6 +15,7 @@ namespace ActorLab.Specs.Applications;
 internal sealed class InspectedBank(string settings = "") : IAsyncDisposable
 {
     private const string Quick = """
+        akka.actor.provider = cluster
         akka { loggers = [], stdout-loglevel = OFF, loglevel = INFO }
         akka.remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0, applied-adapters = [trttl] }
         akka.persistence.snapshot-store.plugin = akka.persistence.snapshot-store.inmem
@@ -41,11 +42,13 @@ internal sealed class InspectedBank(string settings = "") : IAsyncDisposable
     /// <summary>Starts a node that joins the first one.</summary>
     public async Task<Node> Add()
     {
-        var config = ConfigurationFactory.ParseString($"{Quick}\n{settings}").WithFallback(BankSettings.Fallback);
-        var system = (ExtendedActorSystem)ActorSystem.Create(BankSettings.SystemName, config);
+        var config = ConfigurationFactory.ParseString($"{Quick}\n{settings}").WithFallback(BankSettings.OfModules);
+        var system = (ExtendedActorSystem)ActorSystem.Create("bank", config);
         var name = _namesByPort[system.Provider.DefaultAddress.Port!.Value] = $"n{_nodes.Count + 1}";
         var view = new AkkaView(system, address => _namesByPort[address.Port!.Value]);
-        var node = new Node(name, Akka.Cluster.Cluster.Get(system), view, await Branch.Open(system));
+        var registry = new Akka.Hosting.ActorRegistry();
+        await Branch.Open(system, registry);
+        var node = new Node(name, Akka.Cluster.Cluster.Get(system), view, new Teller(system, registry));
         _nodes.Add(node);
         node.Cluster.Join(_nodes[0].Cluster.SelfAddress);
         return node;
@@ -112,5 +115,5 @@ internal sealed class InspectedBank(string settings = "") : IAsyncDisposable
         CoordinatedShutdown.Get(node.Cluster.System).Run(
             CoordinatedShutdown.ClusterDowningReason.Instance, CoordinatedShutdown.PhaseActorSystemTerminate)));
 
-    internal sealed record Node(string Name, Akka.Cluster.Cluster Cluster, AkkaView View, Branch Branch);
+    internal sealed record Node(string Name, Akka.Cluster.Cluster Cluster, AkkaView View, Teller Teller);
 }

@@ -57,7 +57,7 @@ public sealed class InspectorSpecs
         await using var bank = new InspectedBank();
         var node = await bank.Add();
         await bank.Explains("n1 is the only member");
-        await node.Branch.Deposit("ann", 5);
+        await node.Teller.Deposit("ann", 5);
         var path = node.View.Entity("accounts", "ann").Path!;
 
         await bank.Type($"actor crash akka://bank{path}#1 --node n1");
@@ -65,7 +65,7 @@ public sealed class InspectorSpecs
 
         Assert.Single(bank.Events, told => told.Kind == AkkaEventKind.Restart);
         Assert.Matches("(?s)restarted.*ann lives on n1.*at event 1", await bank.Type("cluster-sharding follow-entity accounts ann"));
-        Assert.Equal(5, await node.Branch.BalanceOf("ann")); // only now, because a read stores an event too
+        Assert.Equal(5, await node.Teller.BalanceOf("ann")); // only now, because a read stores an event too
         Assert.Matches("Up reachable 1.2.3 leader, oldest, coordinator", await bank.Type("cluster show"));
         Assert.Matches("/user/tickets/singleton/machine", await bank.Type("actor hierarchy -d 8"));
         Assert.Matches("/user/display", await bank.Type("actor hierarchy -s akka://bank/user"));
@@ -83,7 +83,7 @@ public sealed class InspectorSpecs
         await bank.Explains("n1 is the only member");
         foreach (var ids in Enumerable.Range(0, 10_000).Chunk(50))
         {
-            await Task.WhenAll(ids.Select(id => node.Branch.BalanceOf($"{id}")));
+            await Task.WhenAll(ids.Select(id => node.Teller.BalanceOf($"{id}")));
         }
 
         Assert.Equal(10_000, node.View.Snapshot().Regions.Single().Entities);

@@ -54,7 +54,8 @@ public sealed class AkkaSpecs
         await page.Shows("[data-node=n4] .shard");
 
         await page.Press("Save as spec");
-        await page.Shows("dialog pre", "TestConductor.IsolateAsync(n1)");
+        await page.Shows("dialog pre", "LabTest.Simulate<global::ActorLab.Bank.BankApp>");
+        await page.Shows("dialog pre", "\"do\":\"cut\"");
         await page.Shows("dialog pre", "Left out: node add.");
         await page.GetByLabel("Write it for").SelectOptionAsync("3");
         await page.Shows("dialog pre", "ActorLab.Testing.Xunit3 and xunit 3");

@@ -215,7 +215,7 @@ public sealed class OwnActorsSpecs
         await page.Press("Code");
         var bank = await page.DownloadFiles();
         Assert.Contains("n1.akka.cluster.roles = [web]", bank["App/bank.hocon"], StringComparison.Ordinal);
-        Assert.DoesNotContain("App/Branch.cs", bank.Keys);
+        Assert.DoesNotContain("App/BankSerializer.cs", bank.Keys);
 
         await page.EvaluateAsync("""localStorage.setItem("actorlab.code.1 actors singleton", '{"Mine.cs": "// mine"}')""");
         await page.Visit("#akka/singleton");

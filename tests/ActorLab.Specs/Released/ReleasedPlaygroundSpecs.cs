@@ -83,7 +83,7 @@ public sealed class ReleasedPlaygroundSpecs
             {
                 // The first line names the role and the node, which may stand apart.
                 var selector = card.Contains('/') ? $"[data-actor='{card}']" : $".node[data-node={card}]";
-                var released = $"{lines}".Split(" / ");
+                var released = Array.FindAll($"{lines}".Split(" / "), line => name != "akka-settings" || !DependsOnCustomers(line));
                 foreach (var word in released[0].Split(' '))
                 {
                     await ShowsLines(page, selector, string.Join(" / ", released.Skip(1).Prepend(word)));
@@ -185,6 +185,10 @@ public sealed class ReleasedPlaygroundSpecs
     }
 
     /// <summary>Waits until an element has these texts in this order. A later version may show more between them.</summary>
+    /// <summary>A link stores faults and no requests, and today's customers send other ones. Those decide where the shards are.</summary>
+    private static bool DependsOnCustomers(string line) =>
+        Regex.IsMatch(line, @"^(accounts: \d+ shard.*|#\d+|buffers \d+ messages?|\d+ dead letters?)$");
+
     private static async Task ShowsLines(IPage page, string selector, string lines)
     {
         var pattern = string.Join(@"[\s\S]*", lines.Split(" / ").Select(line => Regex.Escape(line).Replace(@"\ ", @"\s+")));

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorLab.Applications;
-using ActorLab.Bank;
 using ActorLab.Cluster;
 using ActorLab.Inspection;
 using ActorLab.Specs.Applications;
@@ -23,7 +22,7 @@ internal static class ScriptHosts
         static string Move(TimeSpan at, string line) => $"@{(long)(FirstFaultInBrowser + at).TotalMicroseconds} {line}".TrimEnd();
         var moves = script.Faults.Select(fault => Move(fault.At, FaultScript.CommandFor(fault.Action)))
             .Append(Move(TimeSpan.FromSeconds(script.Seconds), ""));
-        var hocon = string.Join('\n', script.SettingLines.Prepend(BankSettings.Editable));
+        var hocon = string.Join('\n', script.SettingLines.Prepend(BankSources.Files[BankSources.Settings]));
         var setup = new { name = "akka", values = new { nodes = script.Nodes, rate = 0 }, hocon };
         var frame = await page.AskEngine(JsonSerializer.Serialize(new { @do = "open", saved = new { setup, branches = new[] { moves } } }));
         Assert.Null(frame["trouble"]);

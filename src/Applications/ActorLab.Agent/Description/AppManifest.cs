@@ -15,6 +15,8 @@ public sealed record AppManifest(string Type, ProgramManifest[] Programs, Worklo
     /// <summary>What it has given to <see cref="ClusterApp.Allow"/>.</summary>
     public string[] Allowed { get; init; } = [];
 
+    public CommandManifest[] Commands { get; init; } = [];
+
     public bool NeedsPostgres { get; init; }
 
     public RedisUse Redis { get; init; }
@@ -93,6 +95,12 @@ public sealed record OperationOrder(string Workload, string F, string Key, long 
 {
     /// <summary>The account that a transfer pays.</summary>
     public string To { get; init; } = "";
+
+    /// <summary>The first two words of the <see cref="DescribedCommand"/> whose code runs; null for the workload's own.</summary>
+    public string? Command { get; init; }
+
+    /// <summary>See <see cref="DescribedCommand.KeepsBusy"/>.</summary>
+    public TimeSpan KeepsBusy { get; init; }
 
     /// <summary>The nodes that make the cluster whole; null for the first ones.</summary>
     public string[]? Members { get; init; }

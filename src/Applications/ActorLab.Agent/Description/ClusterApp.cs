@@ -151,6 +151,7 @@ public abstract partial class ClusterApp
         {
             Services = [.. Services.Select(service => service.Host)],
             Allowed = [.. _allowed],
+            Commands = [.. _commands.Values.Select(command => command.Manifest)],
             NeedsPostgres = _needsPostgres,
             Redis = _redis,
             HasSetUp = _setUps.Count > 0,
@@ -162,10 +163,6 @@ public abstract partial class ClusterApp
         var isSetUp = order.Workload == AppDemands.Step && _demands.SetUps.Contains((int)order.Value);
         return _signIn is null || isSetUp ? RunNow(node, order) : RunSignedIn(node, order, _signIn);
     }
-
-    /// <summary>Runs an order that belongs to no workload. Only the built-in application has such commands.</summary>
-    public virtual Task<object?> RunForConsole(AppNode node, OperationOrder order) =>
-        throw new OperationRefusedException($"The description has nothing called {order.Workload}.");
 
     private static Func<AppNode, OperationOrder, Task<object?>> WriteOrRead<T>(
         Func<AppNode, string, long, Task> write, Func<AppNode, string, Task<T>> read) =>
@@ -190,8 +187,9 @@ public abstract partial class ClusterApp
 
     private Task<object?> RunNow(AppNode node, OperationOrder order) =>
         order.Workload == AppDemands.Step ? _code[(int)order.Value](node)
+        : order.Command is { } command ? _commands[command].Run(node, order)
         : _workloads.TryGetValue(order.Workload, out var workload) ? workload.Run(node, order)
-        : RunForConsole(node, order);
+        : throw new OperationRefusedException($"The description has nothing called {order.Workload}.");
 
     private NodeGroup AddNodes(string program, int count)
     {

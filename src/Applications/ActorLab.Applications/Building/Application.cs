@@ -23,6 +23,8 @@ public sealed partial record Application(string Name, AppRequest Request, IReadO
 
     public IReadOnlyList<WorkloadManifest> Workloads { get; init; } = [];
 
+    public IReadOnlyList<CommandManifest> Commands { get; init; } = [];
+
     /// <summary>The hosts of the description's services.</summary>
     public IReadOnlyList<string> Services { get; init; } = [];
 
@@ -114,6 +116,7 @@ public sealed partial record Application(string Name, AppRequest Request, IReadO
         {
             Description = described is var (library, manifest) ? $"{library}#{manifest.Type}" : null,
             Workloads = described?.Manifest.Workloads ?? [],
+            Commands = described?.Manifest.Commands ?? [],
             Services = described?.Manifest.Services ?? [],
             Allowed = [.. request.Allowed ?? [], .. AllowedEntries.Read(described?.Manifest.Allowed ?? [])],
             RedisUse = described?.Manifest.Redis is { } use and not RedisUse.None ? use

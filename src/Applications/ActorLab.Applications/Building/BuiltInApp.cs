@@ -9,11 +9,11 @@ namespace ActorLab.Applications;
 public static class BuiltInApp
 {
     public const string Name = "akka";
-    public const string Type = "ActorLab.BankNode.BankApp";
+    public const string Type = "ActorLab.Bank.BankApp";
 
     /// <summary>As <c>--app</c> would name it in any folder.</summary>
     /// <exception cref="BadInput">This program is a user's own lab, which does not bring it along.</exception>
-    public static string Description => Path.Combine(AppContext.BaseDirectory, "ActorLab.BankNode.dll") is var file && File.Exists(file)
+    public static string Description => Path.Combine(AppContext.BaseDirectory, "ActorLab.Bank.dll") is var file && File.Exists(file)
         ? $"{file}#{Type}"
         : throw new BadInput($"The application {Name} is not beside this program: run it with the command lab, from ActorLab.Tool.");
 

@@ -39,6 +39,9 @@ public sealed class AppWorkload(Application application) : IWorkload
     /// <summary>A key for which this is true is only read: see <see cref="AppWatch.IsInDoubt"/>.</summary>
     public Func<string, bool> IsInDoubt { get; init; } = _ => false;
 
+    /// <summary>Gives the client that sends an operation in the place of the one that it was drawn for, as a load balancer may.</summary>
+    public Func<Address, Address> Route { get; init; } = client => client;
+
     public Seq<Call> First => [.. (Script ?? []).Select(CallOf)];
 
     public TimeSpan Think => TimeSpan.FromMilliseconds(_drawn.Count == 0 ? 2_000 : 500);
@@ -95,7 +98,7 @@ public sealed class AppWorkload(Application application) : IWorkload
     {
         if (Script is null)
         {
-            return Draw(client, number, seed, onlyReads: false);
+            return Draw(client, number, seed, onlyReads: false) with { Client = Route(client) };
         }
 
         // Beside a script, reads are sent only to see the nodes recover.

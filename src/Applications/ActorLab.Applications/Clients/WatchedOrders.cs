@@ -15,7 +15,8 @@ public static class WatchedOrders
         var value = order.F is "add" or "write" or "enqueue" ? $"{order.Value}" : "";
         return new WatchedRequest(node, $"{order.F} {order.Key} {value}".TrimEnd())
         {
-            Kind = workload?.Kind == WorkloadKind.Operation ? order.Workload : $"{order.F} {order.Workload}",
+            Kind = workload?.Kind == WorkloadKind.Operation || order.Workload == order.Command ? order.F : $"{order.F} {order.Workload}",
+            Stalls = order.KeepsBusy,
             Key = workload is not null && IsJudged(workload) ? order.Key : null,
             IsOfSet = workload?.Kind == WorkloadKind.Set,
             Adds = order.F == "add" ? order.Value : null,
@@ -49,5 +50,5 @@ public static class WatchedOrders
         return watch.Verdicts(now).Where(verdict => workloads.Any(IsJudged) || verdict.Name != KeptWrites.Name).Concat(unjudged);
     }
 
-    private static bool IsJudged(WorkloadManifest workload) => workload.Kind is WorkloadKind.Counter or WorkloadKind.Set;
+    public static bool IsJudged(WorkloadManifest workload) => workload.Kind is WorkloadKind.Counter or WorkloadKind.Set;
 }

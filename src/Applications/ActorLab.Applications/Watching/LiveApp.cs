@@ -10,7 +10,7 @@ using ActorLab.Workbench;
 namespace ActorLab.Applications;
 
 /// <summary>Feeds an <see cref="AppWatch"/> from processes: with the description's operations, and the nodes' views. Thread-safe.</summary>
-public sealed class LiveApp
+public sealed class LiveApp : IOperationHost
 {
     /// <summary>Requests a second.</summary>
     public const int UsualRate = 10;
@@ -24,6 +24,9 @@ public sealed class LiveApp
     private readonly FaultPlans _faults;
     private readonly AppWatch _watch;
     private readonly RunClients _clients;
+
+    /// <summary>Numbers the calls that are typed.</summary>
+    private readonly AppWorkload _ofConsole;
 
     /// <summary>For each node, the number of its start in which it last said that it is up; 0 if it last said something else.</summary>
     private readonly Dictionary<string, int> _upInStart = [];
@@ -46,6 +49,7 @@ public sealed class LiveApp
         {
             KeepsHistory = false,
         };
+        _ofConsole = new AppWorkload(app.Application);
         Plan = new(app.Application.Name, new Dictionary<string, int>());
     }
 
@@ -79,17 +83,27 @@ public sealed class LiveApp
         return true;
     }
 
-    /// <summary>Sends an operation from the console. It is judged with the load, whose reads may see its effect.</summary>
-    public Task<HistoryOperation> Operate(WatchedRequest request, OperationOrder order, CancellationToken stopped)
+    public string Asked(string? node)
     {
+        var clients = new AppWorkload(_app.Application).Clients;
+        lock (_gate)
+        {
+            var asked = _survey.Asked(node ?? clients.Where(Serves).Select(client => client.Node.Name).FirstOrDefault());
+            return clients.Any(client => client.Node.Name == asked) ? asked : throw new Console.CommandFailed($"{asked} has no clients.");
+        }
+    }
+
+    public Task<HistoryOperation> Send(Func<AppWorkload, Call> make, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        Call call;
         PendingRequest pending;
         lock (_gate)
         {
-            pending = _watch.Begin(request, TraceRing.Now);
+            call = make(_ofConsole);
+            pending = Begin(call);
         }
 
-        var client = new Address(new NodeId(request.Node), "client");
-        return Send(AppWorkload.Plain(client, order.Workload, order.F, order.Key, order.Value, order.Limit), pending, stopped);
+        return Send(call, pending, cancellationToken);
     }
 
     /// <inheritdoc cref="AppWatch.ForgetWrites"/>
@@ -170,8 +184,10 @@ public sealed class LiveApp
             var clients = workload.Clients.Where(Serves).DefaultIfEmpty(workload.Clients[0]).ToList();
             var client = clients[(int)(++_number % clients.Count)];
             var call = workload.Next(client, _number, Random.Shared.Next(), users: 1);
-            var request = WatchedOrders.RequestOf((OperationOrder)call.Request.Body!, client.Node.Name, _app.Application.Workloads);
-            return (call, _watch.Begin(request, TraceRing.Now));
+            return (call, Begin(call));
         }
     }
+
+    private PendingRequest Begin(Call call) => _watch.Begin(
+        WatchedOrders.RequestOf((OperationOrder)call.Request.Body!, call.Client.Node.Name, _app.Application.Workloads), TraceRing.Now);
 }

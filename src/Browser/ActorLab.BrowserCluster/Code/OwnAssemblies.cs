@@ -8,10 +8,7 @@ namespace ActorLab.BrowserCluster;
 /// <summary>Loads a reader's code. Akka and its serializer remember types by name, so each copy gets a number in its name.</summary>
 public static class OwnAssemblies
 {
-    private static readonly HashSet<Assembly> Loaded = [];
     private static int _loads;
-
-    public static bool Has(Assembly assembly) => Loaded.Contains(assembly);
 
     /// <param name="images">They may refer to each other.</param>
     public static Assembly[] LoadAfresh(params byte[][] images)
@@ -26,9 +23,7 @@ public static class OwnAssemblies
                 name.CopyTo(copy, start);
             }
 
-            var assembly = AssemblyLoadContext.Default.LoadFromStream(new MemoryStream(copy));
-            Loaded.Add(assembly);
-            return assembly;
+            return AssemblyLoadContext.Default.LoadFromStream(new MemoryStream(copy));
         });
     }
 }

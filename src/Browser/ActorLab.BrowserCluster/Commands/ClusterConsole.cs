@@ -16,8 +16,8 @@ public sealed class ClusterConsole
 
     /// <param name="now">What was seen.</param>
     /// <param name="reach">Brings the nodes to that moment, which can take a while.</param>
-    /// <param name="ofApplication">The palettes that the application adds.</param>
-    public ClusterConsole(ClusterMoment now, Func<LiveCluster> reach, IEnumerable<Palette> ofApplication)
+    /// <param name="addOwn">Adds the application's palettes to the others.</param>
+    public ClusterConsole(ClusterMoment now, Func<LiveCluster> reach, Func<IReadOnlyList<Palette>, IReadOnlyList<Palette>> addOwn)
     {
         _ids = [.. now.Akka.Nodes.Select(node => new NodeId(node.Name))];
         _reach = reach;
@@ -37,7 +37,7 @@ public sealed class ClusterConsole
             ]),
             inspector.Sharding,
         ];
-        Palettes = new PaletteSet(
+        Palettes = new PaletteSet(addOwn(
         [
             .. _hasCluster ? ofCluster : [],
             InspectorPalettes.With(inspector.Actor, [MessageCommands.QueriesAt(now).Fields]),
@@ -65,8 +65,7 @@ public sealed class ClusterConsole
             new Palette("log", LogSyntax.Summary, [tail.Doing(c => ShowLog(c, now)), LogSyntax.Peek.Doing(c => ShowLog(c, now))]),
             new Palette("live", "The verdict.",
                 [verdict.Doing(c => VerdictTable.Show(c, now.Verdicts, ClusterMoment.NameOf)), Commands.SaveSpec]),
-            .. ofApplication,
-        ]);
+        ]));
     }
 
     public PaletteSet Palettes { get; }

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using ActorLab.Agent;
 using ActorLab.Seeded;
 using Akka.Actor;
@@ -51,9 +50,6 @@ public sealed class EventLoop
             value.Entered?.Invoke();
         }
     }
-
-    /// <summary>Whether the nodes run a reader's code, which <see cref="CodeGuard"/> watches.</summary>
-    public bool HasOwnCode { get; init; }
 
     /// <summary>What the record of messages knows of the present step. Work inherits the cause of the step that makes it.</summary>
     public RecordedThread Recorded { get; } = new();
@@ -137,19 +133,7 @@ public sealed class EventLoop
     }
 
     /// <summary>A reader's messages name their assembly, which has another number in each run. So only their lengths repeat.</summary>
-    public void AddToTrace(ReadOnlySpan<byte> packet)
-    {
-        if (HasOwnCode)
-        {
-            AddToTrace((ulong)packet.Length);
-            return;
-        }
-
-        foreach (var word in MemoryMarshal.Cast<byte, ulong>(packet))
-        {
-            AddToTrace(word);
-        }
-    }
+    public void AddToTrace(ReadOnlySpan<byte> packet) => AddToTrace((ulong)packet.Length);
 
     /// <summary>
     /// Takes steps until the deadline, or until the condition holds. A step that blocks calls this too. The other work then runs on top
@@ -177,11 +161,7 @@ public sealed class EventLoop
                     // A process that exits leaves its step by an exception.
                 }
 
-                if (HasOwnCode)
-                {
-                    CodeGuard.BetweenSteps(Now, blocked);
-                }
-
+                CodeGuard.BetweenSteps(Now, blocked);
                 if (_steps > limit)
                 {
                     throw new TimeoutException($"The nodes took {MaxStepsAtOnce:N0} steps without a rest, which is too much for a page.");

@@ -20,7 +20,9 @@ public sealed class ClusterMoment : Moment<ClusterMoment>
     {
         var requests = cluster.Application.Users.Requests;
         IsHalt = isHalt;
-        Akka = isHalt ? before!.Akka with { Now = Agent.Reported.Now, OwnLog = cluster.Log?.Lines } : cluster.Look();
+        Akka = isHalt
+            ? before!.Akka with { Now = Agent.Reported.Now, OwnLog = before.Akka.OwnLog is null ? null : cluster.Log?.Lines }
+            : cluster.Look();
         Messages = cluster.Messages.Cut();
         Faults = cluster.InForce;
         Recorded = cluster.Record.All;

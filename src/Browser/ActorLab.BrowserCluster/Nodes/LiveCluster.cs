@@ -18,17 +18,16 @@ public sealed partial class LiveCluster
 
     /// <param name="setup">What the run starts from.</param>
     /// <param name="settings">The reader's own.</param>
-    /// <param name="hasOwnCode">Whether <see cref="CodeGuard"/> watches the nodes.</param>
     /// <param name="isOfProgram">See <see cref="ClusterMessages"/>.</param>
     /// <param name="begin">Makes what the nodes run.</param>
     /// <param name="variation">Null for a run that the page shows.</param>
     public LiveCluster(
-        ClusterSetup setup, NodeSettings settings, bool hasOwnCode, Func<System.Reflection.Assembly, bool>? isOfProgram,
+        ClusterSetup setup, NodeSettings settings, Func<System.Reflection.Assembly, bool>? isOfProgram,
         Func<LiveCluster, IApplicationRun> begin, RunVariation? variation = null)
     {
         Setup = setup;
         Settings = settings;
-        Loop = new EventLoop(setup.Seed) { HasOwnCode = hasOwnCode, Variation = variation };
+        Loop = new EventLoop(setup.Seed) { Variation = variation };
         Messages = new ClusterMessages(this, isOfProgram);
         SharedStatics.Reset(setup.Seed);
         AgentEvent.Sink = (kind, subject, text) =>
@@ -51,7 +50,7 @@ public sealed partial class LiveCluster
 
     public ClusterMessages Messages { get; }
 
-    /// <summary>What a reader's code prints and logs; null for the built-in application.</summary>
+    /// <summary>What the program prints and logs.</summary>
     public OwnLog? Log { get; set; }
 
     public LoopNetwork Network { get; } = new();

@@ -12,9 +12,6 @@ public sealed class RunStores
 
     public RunStores() => Erase();
 
-    /// <summary>Has the events and snapshots of the two plugins that <c>browser.hocon</c> defines.</summary>
-    public SharedDatabase Database { get; } = new();
-
     public LeaseStore Leases { get; } = new();
 
     /// <summary>Tells the reader of something that the lab has replaced.</summary>
@@ -24,20 +21,12 @@ public sealed class RunStores
     public static string DurableFolderOf(string node) => $"{DurableRoot}/{node}";
 
     /// <param name="plugin">The path of a journal's or a snapshot store's section.</param>
-    public SharedDatabase DatabaseOf(string plugin)
-    {
-        if (plugin is "akka.persistence.journal.browser" or "akka.persistence.snapshot-store.browser")
-        {
-            return Database;
-        }
-
-        return _databases.TryGetValue(plugin, out var database) ? database : _databases[plugin] = new SharedDatabase();
-    }
+    public SharedDatabase DatabaseOf(string plugin) =>
+        _databases.TryGetValue(plugin, out var database) ? database : _databases[plugin] = new SharedDatabase();
 
     /// <summary>No node may be running.</summary>
     public void Erase()
     {
-        Database.Erase();
         _databases.Clear();
         Leases.Erase();
         if (Directory.Exists(DurableRoot))

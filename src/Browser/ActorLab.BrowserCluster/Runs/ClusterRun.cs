@@ -85,7 +85,7 @@ public sealed class ClusterRun : Branches<ClusterMoment>
         _reached = null;
         _report($"The program runs again, to see what depends on chance: run {number + 1}.");
         var variation = new RunVariation(number, Setup.Seed);
-        return new LiveCluster(Setup with { Seed = variation.Seed }, Settings, Application.IsOwn, null, Application.Begin, variation);
+        return new LiveCluster(Setup with { Seed = variation.Seed }, Settings, null, Application.Begin, variation);
     }
 
     /// <summary>A command that only reads makes no move.</summary>
@@ -150,10 +150,10 @@ public sealed class ClusterRun : Branches<ClusterMoment>
     private static BadInput TooLong() => new("A page keeps at most 75 minutes of a run, over all branches: start it again.");
 
     private LiveCluster StartNodes() =>
-        new(Setup, Settings, Application.IsOwn, _recordsMessages ? Application.IsOfProgram : null, Application.Begin);
+        new(Setup, Settings, _recordsMessages ? Application.IsOfProgram : null, Application.Begin);
 
     private ClusterConsole CommandsAt(ClusterMoment moment) =>
-        new(moment, () => Reach(moment), Application.PalettesOf(Setup, () => Reach(moment)));
+        new(moment, () => Reach(moment), palettes => Application.AddPalettes(palettes, Setup, () => Reach(moment)));
 
     private void Report(ClusterMoment moment) => _report($"The cluster is taking the steps of this run: {moment.Name} so far.");
 
@@ -215,7 +215,7 @@ public sealed class ClusterRun : Branches<ClusterMoment>
         {
             return new ClusterMoment(from, move, _cluster) { Reply = reply, Ending = halted.Message };
         }
-        catch (Exception error) when (Application.IsOwn && error is not (TimeoutException or OutOfMemoryException))
+        catch (Exception error) when (error is not (TimeoutException or OutOfMemoryException))
         {
             var ending = $"The run was stopped, because {error.GetType().Name} was thrown outside any actor: {error.Message}";
             return new ClusterMoment(from, move, _cluster) { Reply = reply, Ending = SafeText.Shorten(ending, 400) };

@@ -8,14 +8,14 @@ namespace ActorLab.BrowserCluster;
 /// <summary>The code that the page runs on its nodes. One instance serves all runs of that code.</summary>
 public interface IPageApplication
 {
-    /// <summary>Whether it is a reader's code, which <see cref="CodeGuard"/> must watch.</summary>
+    /// <summary>Whether it is a reader's code, and not the program that comes with the engine.</summary>
     bool IsOwn { get; }
 
     /// <summary>Those of <see cref="ClusterSetup.Parameters"/> that have an effect on it.</summary>
     SettingFrame[] Parameters { get; }
 
     /// <summary>The lines that were typed into it in any run, each with whether it had asked for a secret.</summary>
-    IReadOnlyDictionary<string, bool>? Typed => null;
+    IReadOnlyDictionary<string, bool>? Typed { get; }
 
     /// <summary>Whether the actors and messages of an assembly are the application's own.</summary>
     bool IsOfProgram(System.Reflection.Assembly assembly);
@@ -29,8 +29,9 @@ public interface IPageApplication
     /// <exception cref="BadInput">The code cannot run.</exception>
     IApplicationRun Begin(LiveCluster cluster);
 
-    /// <summary>The commands that it adds to the console.</summary>
-    IEnumerable<Palette> PalettesOf(ClusterSetup setup, Func<LiveCluster> reach);
+    /// <summary>Adds its own commands to those of the console.</summary>
+    /// <exception cref="BadInput">One of them has the name of another.</exception>
+    IReadOnlyList<Palette> AddPalettes(IReadOnlyList<Palette> ofCluster, ClusterSetup setup, Func<LiveCluster> reach);
 
     /// <summary>Saves the way to the moment that is shown as a spec.</summary>
     JsonObject ToSpec(ClusterRun run, PageRequest.Spec request);

@@ -1,6 +1,5 @@
 using ActorLab.Inspection;
 using ActorLab.Workbench;
-using Akka.Configuration;
 
 namespace ActorLab.BrowserCluster;
 
@@ -15,16 +14,10 @@ public sealed class NodeSettings
     /// <exception cref="Console.BadInput">Akka cannot read the text, or refuses a value.</exception>
     public NodeSettings(string? hocon, SettingRules rules)
     {
-        _written = HoconText.In(hocon ?? rules.Usual);
+        _written = HoconText.In(hocon ?? "");
         var outline = new HoconOutline(_written);
         _isEdited = hocon is not null;
         var all = HoconSetting.AllIn(outline);
-        if (!_isEdited)
-        {
-            Used.AddRange(all);
-            return;
-        }
-
         Ignored.AddRange(outline.Hints.Select(hint => new IgnoredSetting("", hint.Line, IgnoredAs.Doubtful, $"{hint.Clause}.")));
         foreach (var (setting, remark) in all.Zip(rules.Judge(all)))
         {
@@ -63,9 +56,6 @@ public sealed class NodeSettings
     /// <summary>Those that take effect on a node. Its own come last, so they win.</summary>
     public List<HoconSetting> UsedBy(string? node) =>
         [.. Used.Where(setting => setting.Node is null || setting.Node == node).OrderBy(setting => setting.Node is not null)];
-
-    /// <summary>The same, as Akka takes them.</summary>
-    public Config OwnOf(string node) => HoconSetting.ToConfig(UsedBy(node));
 
     /// <summary>Durable keys need a store, which comes later. Two strategies need more keys, which a program may have itself.</summary>
     private static bool CanBeChecked(HoconSetting setting, SettingRules rules) =>

@@ -75,18 +75,11 @@ public class SettingRules
     /// <summary>Whether the program's nodes listen where its settings say, and not where the lab puts them.</summary>
     public bool KeepsAddresses { get; init; }
 
-    /// <summary>The text until the reader edits it.</summary>
-    public virtual string Usual => "";
-
     /// <summary>Whether the program has settings of its own below these, which may supply what these lack.</summary>
     public virtual bool IsOverlay => true;
 
     /// <summary>Whether a reader's code runs, which may read any key.</summary>
     protected virtual bool HasOwnCode => true;
-
-    /// <summary>The section that a setting names as a dispatcher; null for any other setting.</summary>
-    public static string? DispatcherIn(HoconSetting setting) =>
-        setting.Path.EndsWith("dispatcher", StringComparison.Ordinal) ? SectionIn(setting) : null;
 
     /// <returns>For each setting, why it has no effect or is doubtful; null if it is fine.</returns>
     public List<IgnoredSetting?> Judge(List<HoconSetting> all)
@@ -140,6 +133,10 @@ public class SettingRules
 
         return Matches(path, ["*dispatcher"]) && OfEverySystem.HasPath(path) ? OneThread : null;
     }
+
+    /// <summary>The section that a setting names as a dispatcher; null for any other setting.</summary>
+    private static string? DispatcherIn(HoconSetting setting) =>
+        setting.Path.EndsWith("dispatcher", StringComparison.Ordinal) ? SectionIn(setting) : null;
 
     private static string? SectionIn(HoconSetting setting) =>
         setting.Value.Trim('"') is var path && StoreOverrides.IsPlainPath(path) && path != "null" ? path : null;

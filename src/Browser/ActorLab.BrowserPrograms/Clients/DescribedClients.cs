@@ -27,9 +27,11 @@ internal sealed class DescribedClients
     private readonly LoadedProgram _program;
     private readonly AppManifest _manifest;
     private readonly AppWatch _watch;
+    private readonly Func<string, ProgramProcess?> _processOf;
     private readonly Func<RunFinding?> _crash;
     private readonly ScenarioPlayer _scenario;
     private readonly AnswerCheck? _answers;
+    private readonly TaskCompletionSource _begun = new();
     private readonly TaskCompletionSource _finished = new();
     private RunClients? _clients;
     private LiveVerdict[] _final = [];
@@ -46,6 +48,7 @@ internal sealed class DescribedClients
         _program = program;
         _manifest = program.Manifest!;
         _watch = watch;
+        _processOf = processOf;
         _crash = crash;
         _answers = cluster.Setup.AnswersFrom is { } second ? new AnswerCheck(second) : null;
         Nodes = new TabNodes(cluster, processOf) { Findings = JudgeNodes };
@@ -65,8 +68,21 @@ internal sealed class DescribedClients
 
     public bool HasWorkloads => _manifest.Workloads.Any(workload => workload.Kind != WorkloadKind.Check);
 
+    /// <summary>Whether the stored data was erased on purpose, so that the whole history can no longer be checked.</summary>
+    public bool HasLostHistory { get; set; }
+
+    /// <summary>Ends when the clients have begun to send.</summary>
+    public Task Begun => _begun.Task;
+
     /// <summary>Sends an operation from the console. It joins the history, because later reads may see its effect.</summary>
     public Task<HistoryOperation> Send(Call call) => _clients!.Send(call, CancellationToken.None);
+
+    /// <summary>A node that was added runs what the last of the description's nodes runs.</summary>
+    public bool HasClientsOn(NodeId node)
+    {
+        var place = Nodes.Ids.ToList().IndexOf(node);
+        return place >= 0 && _program.Nodes[Math.Min(place, _program.Nodes.Count - 1)].Manifest.HasClients;
+    }
 
     /// <summary>Ends the faults, and then checks the whole history.</summary>
     /// <returns>What the judges have found.</returns>
@@ -114,14 +130,22 @@ internal sealed class DescribedClients
                 await Task.Delay(Poll).ConfigureAwait(false);
             }
 
-            var workload = new AppWorkload(ToApplication()) { IsInDoubt = key => Phase == ClientsPhase.Sending && _watch.IsInDoubt(key) };
+            var workload = new AppWorkload(ToApplication())
+            {
+                IsInDoubt = key => Phase == ClientsPhase.Sending && _watch.IsInDoubt(key),
+                Route = client => new Address(RouteOf(client.Node), client.Role),
+            };
             if (workload.Clients.IsEmpty)
             {
                 throw new CommandFailed("The description has operations, but no node with clients.");
             }
 
             await _scenario.SetUp(workload.Clients[0].Node, CancellationToken.None).ConfigureAwait(false);
-            await AppWorkload.WarmUp(WithOneKeyEach(workload.Application), Nodes, CancellationToken.None).ConfigureAwait(false);
+            if (!_program.IsBank)
+            {
+                await AppWorkload.WarmUp(WithOneKeyEach(workload.Application), Nodes, CancellationToken.None).ConfigureAwait(false);
+            }
+
             Workload = workload;
             _final = VerdictsOf(await Runner.Do(RunOf(workload), _ => { }, CancellationToken.None).ConfigureAwait(false));
             Phase = ClientsPhase.Finished;
@@ -169,6 +193,13 @@ internal sealed class DescribedClients
     private static Application WithOneKeyEach(Application application) =>
         application with { Workloads = [.. application.Workloads.Select(workload => workload with { Keys = Math.Min(workload.Keys, 1) })] };
 
+    /// <summary>
+    /// A node that was added takes the requests of one that does not serve. In the bank any node does, so its outages meet the whole load.
+    /// </summary>
+    private NodeId RouteOf(NodeId node) => Phase != ClientsPhase.Sending || Nodes.Serves(node)
+        ? node
+        : Nodes.Ids.Skip(_program.IsBank ? 0 : _program.Nodes.Count).Where(Nodes.Serves).Where(HasClientsOn).DefaultIfEmpty(node).Last();
+
     private static ModelAnswer Step(ClusterApp description, ModelQuery query)
     {
         try
@@ -186,9 +217,15 @@ internal sealed class DescribedClients
     {
         _clients = clients;
         clients.Rests = node => Phase == ClientsPhase.Sending
-            && (_cluster.Setup.Rate == 0 || (!Nodes.Serves(node) && Workload!.Clients.Any(client => Nodes.Serves(client.Node))));
+            && (_cluster.Setup.Rate == 0 || (!Nodes.Serves(RouteOf(node)) && Workload!.Clients.Any(client => Nodes.Serves(client.Node))));
         Nodes.Watch = WatchOrder;
         Phase = ClientsPhase.Sending;
+        if (_program.IsBank && _cluster.Setup.Rate > 0)
+        {
+            _ = BankOpening.ReadFirstAccounts(Workload!, clients, new TabNodes(_cluster, _processOf));
+        }
+
+        _begun.SetResult();
     }
 
     private async Task PlayScenario(IFaultTarget target, CancellationToken stopped)

@@ -10,18 +10,21 @@ using ActorLab.Seeded;
 namespace ActorLab.BrowserPrograms;
 
 /// <summary>The assemblies of a reader's program, and which of them each node runs. All nodes and all runs share this one copy.</summary>
-internal sealed class LoadedProgram
+internal sealed record LoadedProgram
 {
     private readonly Type? _description;
 
     /// <exception cref="BadInput">Its description cannot be used.</exception>
     public LoadedProgram(Compiled code)
+        : this(OwnAssemblies.LoadAfresh(code.Assemblies)) => NeedsOwnAddresses = code.Assemblies.Any(NamesMembersByAddress);
+
+    /// <inheritdoc cref="LoadedProgram(Compiled)"/>
+    public LoadedProgram(Assembly[] assemblies)
     {
-        Assemblies = OwnAssemblies.LoadAfresh(code.Assemblies);
+        Assemblies = assemblies;
         Current = this;
-        CurrentProcess.IsOfProgram = OwnAssemblies.Has;
+        CurrentProcess.IsOfProgram = assemblies.Contains;
         FakeData = new FakeData(Assemblies);
-        NeedsOwnAddresses = code.Assemblies.Any(NamesMembersByAddress);
         _description = FindDescription();
         Manifest = _description is null ? null : ReadManifest();
         Nodes = Manifest is null ? NodesWithoutDescription() : [.. Manifest.Programs.SelectMany(NodesOf)];
@@ -52,10 +55,16 @@ internal sealed class LoadedProgram
     public Assembly? OfLooseFiles => Array.Find(Assemblies, assembly => NameOf(assembly) == "Program");
 
     /// <summary>Null without a description.</summary>
-    public AppManifest? Manifest { get; }
+    public AppManifest? Manifest { get; init; }
+
+    /// <summary>Whether it has the bank's description, edited or not.</summary>
+    public bool IsBank => Manifest?.Type == Applications.BuiltInApp.Type;
+
+    /// <summary>Whether it is known to have no other clients, no other stores, and no replicas that lag.</summary>
+    public bool IsPrecompiledBank { get; init; }
 
     /// <summary>Without a description, one node for each project that is a program.</summary>
-    public List<NodeStart> Nodes { get; }
+    public List<NodeStart> Nodes { get; init; }
 
     /// <summary>Whether it joins or contacts a cluster by addresses in its code, which would not work with those of the lab.</summary>
     public bool NeedsOwnAddresses { get; }

@@ -6,7 +6,8 @@ namespace ActorLab.BrowserPrograms;
 /// <summary>Each node's own folder in the file system that .NET keeps in the tab's memory. It outlasts the node's restarts.</summary>
 internal static class NodeFolder
 {
-    private const string Root = "/nodes";
+    /// <summary>Outside a browser, where tests run the engine, the disk is a real one.</summary>
+    private static readonly string Root = OperatingSystem.IsBrowser() ? "/nodes" : $"{Path.GetTempPath()}nodes-{Environment.ProcessId}";
 
     /// <summary>The folders that exist before any run.</summary>
     private static readonly string[] Parents = ["/", "/tmp", "/home", "/home/web_user"];

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using ActorLab.Applications;
 using ActorLab.Checking;
 using ActorLab.Playground;
-using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
 
@@ -26,20 +26,12 @@ internal static class ProgramSpec
             : new PrintedSpec(run, printed, secrets, leftOut).Write(program, files);
 
         var needs = printed is null ? $"the package {xunit.Kit}" : "the test project that comes with it";
-        List<string> lines = [$"// Saved from a run in ActorLab. It needs {needs} and xunit {xunit.Number}."];
         var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == VerdictKind.Violated).Select(verdict => verdict.Name);
-        if (string.Join(", ", broken) is not "" and var names)
-        {
-            lines.Add($"// That run broke: {Literals.Printable(names)}.");
-            lines.Add("// The spec has its own order of messages, so see it fail before you fix the code.");
-        }
-
-        lines.AddRange(leftOut.Distinct().Select(what => $"// Left out: {Literals.Printable(secrets.Hide(what))}."));
-        var text = string.Join('\n', [.. lines, declarations, ""]);
+        var text = ProgramSpecText.Source(needs, xunit, broken, leftOut.Select(secrets.Hide), declarations);
         var project = SpecProject.FilesOf(text, secrets.Files, program, xunit, isSimulated: printed is null);
         return new JsonObject
         {
-            ["name"] = SpecProject.Name,
+            ["name"] = ProgramSpecText.Name,
             ["text"] = text,
             ["project"] = new JsonObject(project.Select(file => KeyValuePair.Create(file.Key, (JsonNode?)file.Value))),
         };

@@ -1,6 +1,5 @@
-using System.Text.Json;
+using ActorLab.Applications;
 using ActorLab.Checking;
-using ActorLab.Core;
 using ActorLab.Inspection;
 using ActorLab.Playground;
 using ActorLab.Workbench;
@@ -10,11 +9,6 @@ namespace ActorLab.BrowserPrograms;
 /// <summary>Writes a test that runs a cluster in deterministic simulation, under the faults of a played run.</summary>
 internal static class SimulatedSpec
 {
-    private const int Runs = 10;
-
-    /// <summary>The faults go on for at least this long after the last one.</summary>
-    private static readonly TimeSpan Afterwards = TimeSpan.FromSeconds(5);
-
     /// <param name="run">It is saved up to the moment that is shown.</param>
     /// <param name="program">What ran.</param>
     /// <param name="secrets">Masks its settings, arguments and environment.</param>
@@ -27,42 +21,18 @@ internal static class SimulatedSpec
         var nodes = program.Manifest is null ? run.Setup.Nodes : program.Nodes.Count;
         var hasScenario = program.Manifest?.Demands.Scenario.Length > 0;
         leftOut.AddRange(moments.Select(moment => moment.Command).OfType<string>().Where(line => hasScenario || !ShowsAsFault(line)));
-        var schedule = hasScenario ? [] : ScheduleOf(moments[^1].Recorded, began, NodeId.Range(nodes).ToSet(), leftOut);
-
-        List<string> arguments = ["--faults", "none", "--runs", $"{Runs}", .. SettingsOf(run.Settings, secrets, leftOut)];
-        if (!hasScenario)
-        {
-            var time = schedule.Select(fault => fault.At + Afterwards).Append(TimeSpan.FromMicroseconds(moments[^1].Time - began)).Max();
-            arguments.AddRange(["--time", $"{Math.Max(Math.Ceiling(time.TotalSeconds), Afterwards.TotalSeconds)}s"]);
-        }
-
         var description = program.Manifest is { } manifest ? $"global::{manifest.Type.Replace('+', '.')}" : "SavedNodes";
-        var missed = run.Now.Verdicts.Where(verdict => verdict.Verdict == VerdictKind.Violated).ToList() is [{ Name: AnswerCheck.Name }];
-        var words = string.Join(", ", arguments.Select(secrets.ExpressionOf));
-        return $$"""
-            using ActorLab.Testing;
-            using Xunit;
-
-            public sealed class {{SpecProject.Name}}
-            {{{(schedule.IsEmpty ? "" : PlanOf(schedule))}}
-                [Fact]
-                public async Task The_properties_hold()
-                {{{(schedule.IsEmpty ? "" : WritePlan)}}
-                    var run = await LabTest.Simulate<{{description}}>({{words}}{{(schedule.IsEmpty ? "" : ", \"--plan\", plan")}});
-                    run.RequireHolds();{{(missed ? CannotCheck : "")}}
-                }
-            }{{(program.Manifest is null ? DescriptionOf(program.Nodes[0], nodes, secrets) : "")}}
-            """;
+        var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == VerdictKind.Violated).ToList();
+        string[] size = program.Manifest?.Programs is [{ Count: var described }] && described != nodes ? ["--nodes", $"{nodes}"] : [];
+        var played = new PlayedCluster(description, nodes, moments[^1].Recorded, began, moments[^1].Time)
+        {
+            HasScenario = hasScenario,
+            Switches = [.. size, .. SettingsOf(run.Settings, secrets, leftOut)],
+            HasOnlyMissedAnswers = broken is [{ Name: AnswerCheck.Name }],
+            ExpressionOf = secrets.ExpressionOf,
+        };
+        return played.ToTest(leftOut) + (program.Manifest is null ? DescriptionOf(program.Nodes[0], nodes, secrets) : "");
     }
-
-    private static string WritePlan => """
-
-                var plan = Path.Combine(AppContext.BaseDirectory, "saved-faults.json");
-                await File.WriteAllTextAsync(plan, Faults);
-        """;
-
-    private static string CannotCheck =>
-        $"\n        Assert.Fail(\"The run broke {AnswerCheck.Name}. Call AnswersAtLeast in the description, and remove this line.\");";
 
     private static bool HasBegun(ClusterMoment moment) => moment.Akka.Program?.Clients == ClientsPhase.Sending
         || (moment.Akka.Program?.Clients == ClientsPhase.None && moment.Akka.Nodes.All(node => node.View?.Gossip.Members.Length > 0));
@@ -70,45 +40,6 @@ internal static class SimulatedSpec
     /// <summary>A node that leaves is recorded as stopped when it exits.</summary>
     private static bool ShowsAsFault(string line) => Commands.WordsOf(line)
         is ["partition" or "link", ..] or ["journal", not "crash", ..] or ["node", not ("add" or "starve"), ..] or ["cluster", "leave", ..];
-
-    private static Seq<ScriptedFault> ScheduleOf(IEnumerable<DatedFault> recorded, long began, Set<NodeId> nodes, List<string> leftOut)
-    {
-        var schedule = new List<ScriptedFault>();
-        foreach (var (at, action) in recorded.Select(fault => (fault.At, fault.Action)).Take(FaultJson.MostScheduled))
-        {
-            var named = action switch
-            {
-                IOfNode ofNode => [ofNode.Node],
-                FaultAction.Cut cut => cut.Links.SelectMany(link => new[] { link.From, link.To }),
-                _ => [],
-            };
-            if (!named.All(nodes.Contains))
-            {
-                leftOut.Add(FaultWords.Of(action));
-            }
-            else if (action is not (FaultAction.Starve or FaultAction.Disarm))
-            {
-                schedule.Add(new ScriptedFault(TimeSpan.FromMilliseconds(Math.Max(0, at - began) / 1000), action));
-            }
-        }
-
-        return [.. schedule];
-    }
-
-    private static string PlanOf(Seq<ScriptedFault> schedule)
-    {
-        var faults = schedule.Select(fault =>
-            $$"""          {"at": "{{fault.At:c}}", "action": {{JsonSerializer.Serialize(fault.Action, FaultJson.Options)}}}""");
-        return $$""""
-
-                private const string Faults = """
-                    {"schedule": [
-            {{string.Join(",\n", faults)}}
-                    ]}
-                    """;
-
-            """";
-    }
 
     private static IEnumerable<string> SettingsOf(NodeSettings settings, SpecSecrets secrets, List<string> leftOut)
     {

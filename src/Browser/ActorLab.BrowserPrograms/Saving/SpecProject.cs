@@ -1,4 +1,5 @@
 using System.Security;
+using ActorLab.Applications;
 using ActorLab.Playground;
 using ActorLab.Workbench;
 
@@ -7,7 +8,7 @@ namespace ActorLab.BrowserPrograms;
 /// <summary>The files of a test project around a reader's program, in which <c>dotnet test</c> runs a saved spec.</summary>
 internal static class SpecProject
 {
-    public const string Name = "SavedProgramSpec";
+    public const string Name = ProgramSpecText.Name;
 
     /// <summary>A program runs from a copy of its own folders, because the test project has other libraries and settings.</summary>
     private const string ListOfPrograms = """
@@ -31,7 +32,7 @@ internal static class SpecProject
         foreach (var (path, text) in sources)
         {
             var folder = description?.Sources.Contains(path) == true ? "description" : "src";
-            files[$"{folder}/{path}"] = ProjectFile.IsSource(path) ? WithoutDirectives(text) : text;
+            files[$"{folder}/{path}"] = ProjectFile.IsSource(path) ? ProgramSpecText.WithoutDirectives(text) : text;
         }
 
         var references = new List<string>();
@@ -53,24 +54,8 @@ internal static class SpecProject
             packages = packages.Concat(AddSandbox(files, program));
         }
 
-        // A program may have opened its internal types to the name under which the lab builds its description.
-        files[$"{Name}.csproj"] = $"""
-            <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup>
-                <TargetFramework>net11.0</TargetFramework>
-                <OutputType>Exe</OutputType>
-                <AssemblyName>{description?.Name ?? "Specs"}</AssemblyName>
-                <RootNamespace>Specs</RootNamespace>
-                <ImplicitUsings>enable</ImplicitUsings>
-                <Nullable>annotations</Nullable>
-                <DefaultItemExcludes>$(DefaultItemExcludes);src/**</DefaultItemExcludes>
-              </PropertyGroup>
-              <ItemGroup>
-                {string.Join("\n    ", [.. packages, .. references])}
-              </ItemGroup>{(isSimulated ? "" : ListOfPrograms)}
-            </Project>
-
-            """;
+        files[$"{Name}.csproj"] =
+            ProgramSpecText.Project(description?.Name ?? "Specs", [.. packages, .. references], isSimulated ? "" : ListOfPrograms);
         return files;
     }
 
@@ -90,10 +75,6 @@ internal static class SpecProject
         return (hasStores ? ofStores : []).Prepend((Name: "Mono.Cecil", Version: "0.11.6"))
             .Select(package => $"""<PackageReference Include="{package.Name}" Version="{package.Version}" />""");
     }
-
-    /// <summary>Only a file that is run by itself may have <c>#:</c> directives. They become comments, so no line moves.</summary>
-    private static string WithoutDirectives(string source) =>
-        string.Join('\n', source.Split('\n').Select(line => line.StartsWith("#:", StringComparison.Ordinal) ? $"// {line}" : line));
 
     /// <summary>Pasted files need not name their packages, so these are the ones that the compiled program refers to.</summary>
     private static string ProjectOfLooseFiles(LoadedProgram program)

@@ -1,4 +1,5 @@
 using ActorLab.Agent;
+using ActorLab.Inspection;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
@@ -27,6 +28,9 @@ internal sealed class SystemSettings(LiveCluster cluster, LoadedProgram program)
     /// <summary>Whether the program is a cluster whose nodes the lab arranges. Its first actor system with remoting decides that.</summary>
     public bool HasLabAddresses { get; private set; }
 
+    /// <summary>What <c>bank configure</c> has given the nodes that start from now on.</summary>
+    public ClusterTuning Tuning { get; set; } = ClusterTuning.None;
+
     public IReadOnlyList<string> Replaced => _replaced;
 
     /// <summary>How many nodes the cluster is meant to have.</summary>
@@ -43,8 +47,11 @@ internal sealed class SystemSettings(LiveCluster cluster, LoadedProgram program)
     }
 
     /// <summary>The program's own settings under those that the reader has written for a node.</summary>
-    public Config WithReaders(string node, Config own) =>
-        cluster.Settings.Used.Count == 0 ? own : cluster.Settings.OwnOf(node).WithFallback(own);
+    public Config WithReaders(string node, Config own)
+    {
+        List<HoconSetting> chosen = [.. cluster.Settings.UsedBy(node), .. Tuning.Settings];
+        return chosen.Count == 0 ? own : HoconSetting.ToConfig(chosen).WithFallback(own);
+    }
 
     /// <param name="node">The node that the actor system will be.</param>
     /// <param name="start">How its process was started.</param>
@@ -94,6 +101,10 @@ internal sealed class SystemSettings(LiveCluster cluster, LoadedProgram program)
         if (!HasLabAddresses)
         {
             node.Process.Endpoint = EndpointIn(hocon.Own);
+        }
+        else if (Tuning.Seeds is { } chosen)
+        {
+            hocon.Set(SettingRules.SeedNodes, chosen.Select(seed => $"{NodeAddresses.Of(seed, system)}"));
         }
         else if (hasCluster && !cluster.Settings.UsedBy(node.Name).Exists(setting => setting.Path == SettingRules.SeedNodes))
         {

@@ -10,36 +10,26 @@ namespace ActorLab.Playground;
 /// </summary>
 public static class GuardCalls
 {
-    /// <summary>For the lab's own actors, which need no guard: they only say which handler runs.</summary>
-    public static byte[] AddLines(byte[] assembly, Func<string, byte[]> read) =>
-        Rewriting.Apply(assembly, read, module => AddCalls(module, isGuarded: false));
-
     public static void AddTo(ModuleDefinition module)
-    {
-        var cluster = AddCalls(module, isGuarded: true);
-        foreach (var method in module.GetMemberReferences().Where(IsNativeOfEnvironment))
-        {
-            method.DeclaringType = new TypeReference(cluster.Name, "OwnEnvironment", module, cluster);
-        }
-    }
-
-    private static AssemblyNameReference AddCalls(ModuleDefinition module, bool isGuarded)
     {
         var cluster = new AssemblyNameReference("ActorLab.BrowserCluster", typeof(GuardCalls).Assembly.GetName().Version);
         module.AssemblyReferences.Add(cluster);
         var guard = new TypeReference(cluster.Name, "CodeGuard", module, cluster);
         foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody))
         {
-            Guard(method, guard, isGuarded);
+            Guard(method, guard);
         }
 
-        return cluster;
+        foreach (var method in module.GetMemberReferences().Where(IsNativeOfEnvironment))
+        {
+            method.DeclaringType = new TypeReference(cluster.Name, "OwnEnvironment", module, cluster);
+        }
     }
 
     private static bool IsNativeOfEnvironment(MemberReference member) =>
         member is { Name: "Exit" or "FailFast" or "GetCommandLineArgs", DeclaringType.FullName: "System.Environment" };
 
-    private static void Guard(MethodDefinition method, TypeReference guard, bool isGuarded)
+    private static void Guard(MethodDefinition method, TypeReference guard)
     {
         var points = method.DebugInformation.SequencePoints.Where(point => !point.IsHidden).ToList();
         if (points.Count == 0)
@@ -52,16 +42,13 @@ public static class GuardCalls
         var calls = new List<(Instruction Before, string Check, SequencePoint Place)>();
         foreach (var instruction in body.Instructions)
         {
-            if (isGuarded && CheckFor(instruction) is { } check)
+            if (CheckFor(instruction) is { } check)
             {
                 calls.Add((instruction, check, points.FindLast(point => point.Offset <= instruction.Offset) ?? points[0]));
             }
         }
 
-        if (isGuarded)
-        {
-            calls.Add((body.Instructions[0], "Enter", points[0]));
-        }
+        calls.Add((body.Instructions[0], "Enter", points[0]));
 
         // Akka also calls an actor's properties, such as its Timers.
         if (!method.IsSpecialName)
@@ -71,7 +58,7 @@ public static class GuardCalls
         }
 
         body.SimplifyMacros();
-        foreach (var read in body.Instructions.Where(instruction => isGuarded && ReadsFactOfMachine(instruction)).ToList())
+        foreach (var read in body.Instructions.Where(ReadsFactOfMachine).ToList())
         {
             var fact = ((MethodReference)read.Operand).ReturnType;
             var vary = new MethodReference("Vary", fact, guard) { Parameters = { new(fact) } };

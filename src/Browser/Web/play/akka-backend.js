@@ -1,9 +1,9 @@
 // The back end of Akka.Cluster in the browser. Its engine has a runtime of its own, and speaks the protocol of the algorithms' engine.
 import { seconds } from "../base/words.js";
 import { isStandalone } from "../run/akka-frames.js";
+import { bankFiles } from "./akka-work.js";
 import { Engine } from "./engine.js";
 import { EngineBackend } from "./engine-backend.js";
-import { loadJson } from "./site.js";
 
 /** To go on from an earlier moment, the cluster runs again from its start. The wait begins anew whenever it reports progress. */
 const SECONDS_OF_SILENCE = 60;
@@ -39,10 +39,6 @@ export class AkkaBackend extends EngineBackend {
 
   get isForOwnCode() {
     return this.engine.packs.has("akka-host");
-  }
-
-  get isProgram() {
-    return Boolean(this.compiled);
   }
 
   /** @param {boolean} isOwnCode Only a change between the bank and a reader's code needs another worker. */
@@ -84,9 +80,9 @@ export class AkkaBackend extends EngineBackend {
     }
   }
 
-  /** The source that runs: all files of a program, or the bank's actors. */
+  /** The source that runs: all files of the program. */
   async application() {
-    return (this.compiled && this.source) ?? { name: "bank", files: await loadJson("akka-bank.json"), isEdited: false };
+    return (this.compiled && this.source) ?? { name: "bank", files: await bankFiles(), isEdited: false };
   }
 
   /** Its steps are dear, so it takes each one while the page shows the recorded frame, and not all at the first command. */

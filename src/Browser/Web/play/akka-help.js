@@ -17,29 +17,20 @@ export const HELP_WITHOUT_CLUSTER = [
   "Time is virtual. Drag the slider back and do something else: that begins a branch.",
 ];
 
-/** @param {{akka: string, isProgram: boolean, hasCluster: boolean}} run */
-export function openDifferences({ akka, isProgram, hasCluster }) {
+/** @param {{akka: string, hasCluster: boolean}} run */
+export function openDifferences({ akka, hasCluster }) {
   const differences = [
     `Time is virtual, and work takes none of it.${hasCluster ? " A node starts at once, and is never slow unless you starve it." : ""}`,
-    isProgram
-      ? "All code shares one thread, so a dispatcher has no threads of its own, and a blocking call such as Wait or ReadLine is compiled to "
-        + "an await. Each process has its own static fields, environment and files."
-      : "All nodes share one thread, so settings of dispatchers have no effect. They also share static fields.",
+    "All code shares one thread, so a dispatcher has no threads of its own, and a blocking call such as Wait or ReadLine is compiled to "
+      + "an await. Each process has its own static fields, environment and files.",
     hasCluster
       ? "Packets go through memory in about a millisecond, with no TCP, TLS or DNS. A partition drops them, as the lab does on processes."
       : "The program has no network. Akka's remoting goes through memory.",
-    isProgram
-      ? "A journal on a database is replaced by one in the page's memory. The page says so whenever the lab replaces something."
-      : "The journal is in the page's memory, and all nodes always reach it. On processes it is Akka.Persistence.Sql.",
+    "A journal on a database is replaced by one in the page's memory. The page says so whenever the lab replaces something.",
   ];
-  const real = isProgram
-    ? `This page compiles your program, and runs it from its Main on the published assemblies of ${akka}. Three hooks in Akka supply the `
-      + "settings of an actor system, hand that system to the page, and put each dispatcher on the page's thread. Akka's logic is unchanged."
-    : `This page runs the published assemblies of ${akka}, unchanged: remoting, gossip, the failure detector, the resolver, singletons, `
-      + "sharding and persistence. The stage only reads their state.";
+  const real = `This page runs the program from its Main, on the published assemblies of ${akka}. Three hooks in Akka supply the `
+    + "settings of an actor system, hand that system to the page, and put each dispatcher on the page's thread. Akka's logic is unchanged.";
   openSheet("What is real here?", make("p", {}, real),
     make("h3", {}, "What differs from processes"), differences.map(text => make("p", {}, text)),
-    isProgram
-      ? make("p", {}, "Download, under Code, gives the same files, and the commands that run them on your machine.")
-      : make("p", {}, make("code", {}, "lab up --run akka"), " starts the same application on real processes."));
+    make("p", {}, "Download, under Code, gives the same files, and the commands that run them on your machine."));
 }

@@ -41,16 +41,16 @@ export class AkkaPuzzle extends HTMLElement {
    * @param {string[]} changed The paths of the files that differ from the puzzle's.
    * @param {boolean} lacksSteps Whether the engine has left out one of the faults.
    */
-  grade({ frame, scenario, isProgram }, changed, lacksSteps) {
+  grade({ frame, scenario }, changed, lacksSteps) {
     if (!this.posed || !frame || !scenario?.verdicts) return;
     const name = pathOf(this.posed.name);
     const unmet = scenario.verdicts.find(({ verdict }) => verdict === "broken") ?? scenario.verdicts.find(({ verdict }) => verdict !== "holds");
     const clients = frame.akka?.program?.clients;
-    if (isProgram && changed.some(path => !path.startsWith("App/"))) {
+    if (changed.some(path => !path.startsWith("App/"))) {
       put(this.#result, make("b", {}, "Not solved: "), `${DESCRIPTION} grades the puzzle, so change only the files in App.`);
-    } else if (isProgram && clients === "none") {
+    } else if (clients === "none") {
       put(this.#result, make("b", {}, "Not solved: "), `${DESCRIPTION} did not compile with your code, so nothing was checked.`);
-    } else if (unmet?.verdict !== "broken" && (frame.play?.ending || lacksSteps || (isProgram && clients !== "finished"))) {
+    } else if (unmet?.verdict !== "broken" && (frame.play?.ending || lacksSteps || clients !== "finished")) {
       put(this.#result, make("b", {}, "Not solved: "), "the run did not get through all faults.");
     } else if (unmet) {
       const standing = unmet.verdict === "broken" ? "is broken" : "could not be checked";

@@ -1,6 +1,6 @@
 // What the player has for Akka.NET: its examples and puzzles, its settings, and a comparison with other settings.
 import { button, make, put, say } from "../base/dom.js";
-import { messageOf, shorten } from "../base/words.js";
+import { messageOf } from "../base/words.js";
 import { isStandalone } from "../run/akka-frames.js";
 import { viewWithAkka } from "../run/akka-view.js";
 import { helpButton } from "../run/page.js";
@@ -10,7 +10,6 @@ import { AkkaBackend } from "./akka-backend.js";
 import { openAkkaComparison } from "./akka-comparison.js";
 import { downloadWork } from "./akka-download.js";
 import { HELP_WITH_CLUSTER, HELP_WITHOUT_CLUSTER, openDifferences } from "./akka-help.js";
-import { translated } from "./akka-moves.js";
 import { AkkaPuzzle } from "./akka-puzzle.js";
 import { openQuestions, runOf } from "./akka-questions.js";
 import { AkkaSettings } from "./akka-settings.js";
@@ -149,7 +148,7 @@ export class AkkaSubject {
     if (left.aborted) return undefined;
     // Settings can name types, so those of a stranger are read first, like code.
     const hasForeignSettings = saved.setup.hocon !== undefined && !isTrusted;
-    const isOfReadersBank = work.isChanged && hasMove(saved, / (client|program) /); // The built-in bank would leave such commands out.
+    const isOfReadersBank = work.isChanged && hasMove(saved, / program /); // The unedited bank reads no input.
     const needsCompiler = Boolean(edits || application || !work.hasOriginals || isOfReadersBank);
     this.#application = application;
     this.backend.actorsLook = needsCompiler || hasMove(run, / message /) ? {} : undefined;
@@ -233,12 +232,7 @@ export class AkkaSubject {
 
   /** @param {Saved} saved A new run plays at once. Nothing can be seen of it before its nodes have started. */
   async #run(saved) {
-    const { saved: own, leftOut } = translated(saved, this.backend.isProgram);
-    if (!await this.backend.open(own)) return false;
-    if (leftOut.length > 0 && !this.backend.frame?.trouble) {
-      const taken = this.backend.isProgram ? "A program takes client commands, with the keys of its description" : "The built-in bank takes bank commands";
-      this.backend.notice.tell(`${taken}. These have no such form, and were left out: ${shorten(leftOut.join("; "), 200)}.`);
-    }
+    if (!await this.backend.open(saved)) return false;
     if (!saved.branches && await this.backend.tryTo({ do: "next" })) this.backend.playback.play();
     return true;
   }
@@ -296,8 +290,6 @@ export class AkkaSubject {
   }
 
   #explain() {
-    const { frame, about, isProgram } = this.backend;
-    const isProgramShown = frame ? isProgram : this.backend.isForOwnCode && this.code.work?.folder.kind === "program";
-    openDifferences({ akka: about?.paper ?? "Akka.NET", isProgram: isProgramShown, hasCluster: this.#hasCluster });
+    openDifferences({ akka: this.backend.about?.paper ?? "Akka.NET", hasCluster: this.#hasCluster });
   }
 }

@@ -1,10 +1,13 @@
 // The source of an Akka.NET program. The bank's settings are edited only under Settings, so the editor has no tab for their file.
-import { loadSettings } from "./site.js";
+import { loadJson, loadSettings } from "./site.js";
 import { Work } from "./work.js";
 
 export const BANK = "bank";
 
 const BANK_SETTINGS = "App/bank.hocon";
+
+/** @type {() => Promise<Record<string, string>>} Those that the precompiled bank was made from. */
+export const bankFiles = async () => ({ ...await loadJson(`sources/${BANK}.program.json`), [BANK_SETTINGS]: await loadSettings() });
 
 export class AkkaWork extends Work {
   get hasSettingsFile() {

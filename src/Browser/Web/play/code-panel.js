@@ -167,8 +167,7 @@ export class CodePanel extends HTMLElement {
     const { work } = this;
     const ran = this.backend.frame?.play?.lines ?? [];
     if (this.hidden || !work || (ran.length === 0 && !this.#hasMarks)) return;
-    const lines = ran.map(({ file, number }) => ({ file: work.pathOf(file) ?? "", number }))
-      .filter(({ file }) => file && work.edits[file] === this.running[file]);
+    const lines = ran.filter(({ file }) => Object.hasOwn(work.files, file) && work.edits[file] === this.running[file]);
     this.#hasMarks = lines.length > 0;
     if (work.isAkka && this.#hasMarks && this.runsWhatIsShown && this.sources.path !== lines[0].file) this.sources.open(lines[0].file);
     this.sources.mark(lines);

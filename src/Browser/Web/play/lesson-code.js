@@ -62,7 +62,8 @@ export class LessonCode {
     this.element.hidden = !lesson.code || lesson.phase === "finished";
     if (this.element.hidden) return;
     try {
-      this.#files ??= await loadJson("akka-bank.json");
+      this.#files ??= Object.fromEntries(
+        Object.entries(await loadJson("sources/bank.program.json")).map(([path, text]) => [path.replace("App/", ""), text]));
       this.#draw();
     } catch (error) {
       say(this.#title, messageOf(error));

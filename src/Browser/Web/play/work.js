@@ -108,13 +108,6 @@ export class Work {
     return { name: this.folder.name, files: this.files, isEdited: this.isChanged };
   }
 
-  /** @param {string} file As a run names it. A program that was compiled ahead has the paths of that build. */
-  pathOf(file) {
-    const paths = Object.keys(this.files);
-    if (paths.includes(file)) return file;
-    return this.isAkka ? paths.find(path => path.split("/").pop() === file.split(/[/\\]/).pop()) : undefined;
-  }
-
   /** Whether the reader has changed the code of its link. */
   get differsFromLink() {
     return firstDifference(this.edits, this.#linkEdits) !== undefined;

@@ -54,7 +54,7 @@ async function startEngine(files, page) {
   const [loader, runtime, native] = await Promise.all(["dotnet.js", "dotnet.runtime.js", "dotnet.native.js"].map(load));
   const wasm = new Response(files.get("dotnet.native.wasm"), { headers: { "Content-Type": "application/wasm" } });
   const assemblies = [...files].filter(([name]) => name.endsWith(".dll")).map(([name, buffer]) => ({ name, virtualPath: name, buffer }));
-  const project = ["BrowserPrograms", "BrowserBank"].find(name => files.has(`ActorLab.${name}.dll`)) ?? "Playground";
+  const project = files.has("ActorLab.BrowserPrograms.dll") ? "BrowserPrograms" : "Playground";
   const dotnet = await loader.dotnet.withConfig({
     mainAssemblyName: `ActorLab.${project}`,
     globalizationMode: "invariant",

@@ -38,8 +38,8 @@ export class ProgramConsole extends HTMLElement {
 
   /** @param {import("./frames.js").AkkaFrame | undefined} akka */
   #show(akka) {
-    this.hidden = !akka?.program;
-    if (!akka?.program) return;
+    this.hidden = !akka?.program || !akka.ownLog; // The unedited bank has no output, and its page is about the cluster.
+    if (!akka?.program || this.hidden) return;
     const { program: { reading, replaced, clients }, ownLog = [], nodes } = akka;
     this.#lines.hidden = !isStandalone(akka);
     this.#wholeOutput.hidden = this.#lines.hidden;

@@ -29,6 +29,9 @@ public sealed class CrdtReplicator(ExtendedActorSystem system) : IExtension
         }
     }
 
+    /// <summary>For a program that has started Akka's replicator itself, under the same name.</summary>
+    public void Adopt(IActorRef replicator) => Volatile.Write(ref _replicator, replicator);
+
     /// <summary>Ends when it gossips no more, and its name is free.</summary>
     /// <param name="limit">How long that may take.</param>
     /// <exception cref="NodeBusy">It does not stop.</exception>

@@ -20,9 +20,6 @@ public abstract record PlayedStep(long At)
 
     public sealed record Fault(long At, FaultAction Action) : PlayedStep(At);
 
-    /// <summary>A node is told to leave. If it gets to its end, that is a <see cref="Fault"/>.</summary>
-    public sealed record Leaving(long At) : PlayedStep(At);
-
     /// <summary>A role gets a message from outside. Its number is 0 if it cannot be answered.</summary>
     public sealed record Invoked(long At, Address Role, long Number, object Command, bool IsTyped) : PlayedStep(At);
 

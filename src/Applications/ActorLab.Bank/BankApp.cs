@@ -1,0 +1,46 @@
+using ActorLab.Agent;
+
+namespace ActorLab.Bank;
+
+/// <summary>The description: which nodes run, what their clients ask, what is checked, and what can be typed in the console.</summary>
+public sealed class BankApp : ClusterApp
+{
+    private const string Name = "its name; the first request opens it";
+
+    public BankApp()
+    {
+        Nodes<Teller>(3);
+
+        // A counter must have every acknowledged amount, and none twice.
+        Counter("account", (node, id, amount) => At(node).Deposit(id, amount), (node, id) => At(node).BalanceOf(id), keys: 30);
+        Counter("tickets", (node, _, count) => At(node).TakeTickets(count), (node, _) => At(node).LastTicket(), keys: 1);
+
+        // These promise less: a visit is only in memory, and a display may miss a ticket.
+        Operation("visit", (node, _) => At(node).Visit());
+        Operation("display", (node, _) => At(node).DisplayedTicket());
+
+        ConsoleCommand("bank deposit ann 10", "Adds to an account, which is a sharded, persistent entity.",
+                (node, id, amount) => Patient(node).Deposit(id, amount))
+            .WithKey("account", Name).WithNumber("amount", "how much").AddsTo("account").Answers("the new balance is");
+        ConsoleCommand("bank balance ann", "Reads an account.", (node, id, _) => Patient(node).BalanceOf(id))
+            .WithKey("account", Name).Reads("account").Answers("the balance is");
+        ConsoleCommand("bank ticket", "Takes the next number from the ticket machine, which is a singleton.",
+                (node, _, count) => Patient(node).TakeTickets(count))
+            .AddsTo("tickets").Answers("you have ticket");
+        ConsoleCommand("bank display", "Reads a node's display, which subscribes to the tickets.",
+                (node, _, _) => Patient(node).DisplayedTicket())
+            .Answers("the display shows");
+        ConsoleCommand("bank stall 10s", "Keeps a node's display busy, so that its mailbox fills.",
+                (node, _, millis) => Patient(node).Stall(millis))
+            .KeepsBusy().Answers("the display is busy, and shows");
+        ConsoleCommand("bank visit", "Counts a visit in a node's replica of a counter.", (node, _, _) => Patient(node).Visit())
+            .Answers("that makes");
+        ConsoleCommand("bank visits", "Reads that replica.", (node, _, _) => Patient(node).KnownVisits())
+            .Answers("the count is");
+    }
+
+    private static Teller At(AppNode node) => node.Service<Teller>();
+
+    /// <summary>A command waits as long as its <c>--timeout</c> says.</summary>
+    private static Teller Patient(AppNode node) => At(node).WithTimeout(node.Limit);
+}

@@ -1,0 +1,130 @@
+using System.Diagnostics;
+using System.Text.Json;
+using ActorLab.Agent;
+using ActorLab.BrowserCluster;
+using ActorLab.BrowserPrograms;
+using ActorLab.Seeded;
+using ActorLab.Site;
+using ActorLab.Tests.Playground.Goals;
+
+namespace ActorLab.Tests.Playground;
+
+/// <summary>
+/// Runs the page's engine for Akka without a browser, which is many times faster. The event loop needs its hooks in .NET and in Akka, so
+/// this assembly is started again on patched copies of both. That process reads a job from each line, and writes what came of it.
+/// </summary>
+public sealed class PageProcess : IDisposable
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(20);
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorlab-page-");
+    private string? _dotnet;
+    private Process? _ofScripts;
+
+    /// <summary>Only a browser's .NET refuses to wait.</summary>
+    private static Type[] HookOwners => [.. ProgramHooks.Owners.Where(owner => owner != typeof(OneThreadHooks))];
+
+    private string Application => Path.Combine(_folder.FullName, "application");
+
+    public static void Main(string[] args)
+    {
+        using var input = new StreamReader(System.Console.OpenStandardInput());
+        using var output = new StreamWriter(System.Console.OpenStandardOutput()) { AutoFlush = true };
+        _ = new EventLoop(0);
+        LoopHooks.Install(HookOwners);
+        GenericHostObserver.Install();
+        while (input.ReadLine() is { } line)
+        {
+            output.WriteLine(args is [nameof(GoalTrial)]
+                ? JsonSerializer.Serialize(JsonSerializer.Deserialize<GoalTrial>(line)!.Run())
+                : JsonSerializer.Serialize(JsonSerializer.Deserialize<ClusterScript>(line)!.Play()));
+        }
+    }
+
+    public void Dispose()
+    {
+        End(_ofScripts);
+        _folder.Delete(recursive: true);
+    }
+
+    internal Task<PlayedScript> Play(ClusterScript script) => Ask<PlayedScript>(_ofScripts ??= Start(nameof(ClusterScript)), $"{script}");
+
+    /// <summary>Each trial has a process of its own, which frees the programs that it has loaded.</summary>
+    internal async Task<GoalScore[]> Run(GoalTrial trial)
+    {
+        var process = Start(nameof(GoalTrial));
+        try
+        {
+            return await Ask<GoalScore[]>(process, JsonSerializer.Serialize(trial));
+        }
+        finally
+        {
+            End(process);
+        }
+    }
+
+    private static async Task<T> Ask<T>(Process process, string job)
+    {
+        await process.StandardInput.WriteLineAsync(job);
+        var answer = await process.StandardOutput.ReadLineAsync().WaitAsync(Limit) ?? throw new InvalidOperationException(
+            $"{Core.SafeText.Shorten(job, 2_000)}\n{await process.StandardError.ReadToEndAsync()}");
+        return JsonSerializer.Deserialize<T>(answer)!;
+    }
+
+    private static void End(Process? process)
+    {
+        process?.Kill();
+        process?.WaitForExit();
+        process?.Dispose();
+    }
+
+    private Process Start(string job)
+    {
+        var assembly = Path.Combine(Application, Path.GetFileName(typeof(PageProcess).Assembly.Location));
+        return Process.Start(new ProcessStartInfo(_dotnet ??= Patch(), ["exec", assembly, job])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            Environment = { ["DOTNET_gcServer"] = "0", ["TMPDIR"] = _folder.FullName },
+        })!;
+    }
+
+    private static void CopyFiles(string from, string to, string pattern)
+    {
+        Directory.CreateDirectory(to);
+        foreach (var file in Directory.EnumerateFiles(from, pattern))
+        {
+            File.Copy(file, Path.Combine(to, Path.GetFileName(file)), overwrite: true);
+        }
+    }
+
+    /// <summary>The hooks of all assemblies share one table in .NET's own, so they are patched together.</summary>
+    /// <returns>The copy's <c>dotnet</c>.</returns>
+    private string Patch()
+    {
+        var dotnet = PrivateRuntime.Require(Path.Combine(_folder.FullName, "runtime"), _ => { }, hooks: []);
+        var installed = Path.GetDirectoryName(typeof(object).Assembly.Location)!;
+        var copied = Path.Combine(Path.GetDirectoryName(dotnet)!, Path.GetRelativePath(Path.Combine(installed, "../../.."), installed));
+        var all = Path.Combine(_folder.FullName, "all");
+        var patched = _folder.CreateSubdirectory("patched");
+        CopyFiles(AppContext.BaseDirectory, Application, "*.dll");
+        CopyFiles(AppContext.BaseDirectory, Application, "*.runtimeconfig.json");
+        CopyFiles(Path.Combine(installed, "../../Microsoft.AspNetCore.App", Path.GetFileName(installed)), all, "*.dll");
+        CopyFiles(Application, all, "*.dll");
+        CopyFiles(installed, all, "*.dll");
+
+        // Only a browser's .NET has this class.
+        var hooks = HookOwners.SelectMany(HookAttribute.SitesOf).Select(hook => hook.Site)
+            .Where(site => site.Target.Type != "System.Reflection.RuntimeFieldInfo");
+        Patcher.Patch(all, patched.FullName, [.. hooks]);
+        foreach (var file in patched.EnumerateFiles())
+        {
+            var folder = File.Exists(Path.Combine(installed, file.Name)) ? copied : Application;
+            file.CopyTo(Path.Combine(folder, file.Name), overwrite: true);
+        }
+
+        AkkaPack.CompileBank(BuiltSite.Inputs).ForEach(file => File.WriteAllBytes(Path.Combine(Application, file.Name), file.Bytes));
+        return dotnet;
+    }
+}
