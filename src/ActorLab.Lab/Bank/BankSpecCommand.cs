@@ -25,13 +25,16 @@ internal sealed class BankSpecCommand(DataFolder folder, LiveApp app, AppRequest
 
         // The lab may have run for hours before its first fault.
         var began = (record.All.FirstOrDefault()?.At ?? 0) - (long)PlayedCluster.Afterwards.TotalMicroseconds;
+        var broken = app.Verdicts().Where(verdict => verdict.Verdict == VerdictKind.Violated).Select(verdict => verdict.Name).ToList();
         var played = new PlayedCluster($"global::{BuiltInApp.Type}", nodes, record.All, began, Ended: began)
         {
             Switches = ["--nodes", $"{nodes}"],
+            CannotCheck = broken.Count > 0 && GivenSettings().Any()
+                ? $"The run broke {broken[0]} under settings that are left out. Add them to bank.hocon, and remove this line."
+                : null,
         };
         List<string> leftOut = [.. GivenSettings(), .. Typed.OfType<PlayedStep.LeftOut>().Select(step => step.What).Distinct()];
         var test = played.ToTest(leftOut);
-        var broken = app.Verdicts().Where(verdict => verdict.Verdict == VerdictKind.Violated).Select(verdict => verdict.Name);
         var text = ProgramSpecText.Source($"the package {xunit.Kit}", xunit, broken, leftOut, test);
         return Task.FromResult((new SavedSpec(ProgramSpecText.Name, text, leftOut, xunit), ProjectOf(text, xunit)));
     }

@@ -11,9 +11,7 @@ public sealed class Teller(ActorSystem system, IReadOnlyActorRegistry registry)
 
     private readonly IActorRef _replicator = DistributedData.Get(system).Replicator;
 
-    private TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(3);
-
-    public Teller WithTimeout(TimeSpan timeout) => new(system, registry) { Timeout = timeout };
+    private static TimeSpan Timeout => RequestTimeout.Current;
 
     /// <summary>Returns the new balance.</summary>
     public Task<long> Deposit(string accountId, long amount) => AskForBalance(new Deposit(accountId, amount));
@@ -28,23 +26,14 @@ public sealed class Teller(ActorSystem system, IReadOnlyActorRegistry registry)
     /// <summary>What this node's display shows.</summary>
     public Task<long> DisplayedTicket() => AskForTicket<Display>(new GetLastTicket());
 
-    /// <summary>Keeps this node's display busy, and returns what it shows.</summary>
-    public Task<long> Stall(long millis) => AskForTicket<Display>(new Display.Stall(TimeSpan.FromMilliseconds(millis)));
-
     /// <summary>Adds to this node's replica of the counter, so it also works during a partition. Gossip tells the others.</summary>
     public async Task<long> Visit()
     {
         var self = Akka.Cluster.Cluster.Get(system).SelfUniqueAddress;
         var update = Dsl.Update(Visits, GCounter.Empty, WriteLocal.Instance, visits => visits.Increment(self));
         await _replicator.Ask<UpdateSuccess>(update, Timeout).ConfigureAwait(false);
-        return await KnownVisits().ConfigureAwait(false);
-    }
-
-    /// <summary>The visits that this node knows of.</summary>
-    public async Task<long> KnownVisits()
-    {
-        var answer = await _replicator.Ask<IGetResponse>(Dsl.Get(Visits, ReadLocal.Instance), Timeout).ConfigureAwait(false);
-        return answer is GetSuccess found ? (long)found.Get(Visits).Value : 0;
+        var found = await _replicator.Ask<GetSuccess>(Dsl.Get(Visits, ReadLocal.Instance), Timeout).ConfigureAwait(false);
+        return (long)found.Get(Visits).Value;
     }
 
     private async Task<long> AskForBalance(IAccountCommand command) =>

@@ -7,7 +7,7 @@ namespace ActorLab.Tests.Playground.Goals;
 /// <summary>The goals of the lessons on Akka.Cluster.</summary>
 internal static class BankGoals
 {
-    private const string Ticket = "add tickets 1";
+    private const string Ticket = "add tickets-0 1";
 
     public static Dictionary<string, GoalStatement[]> All => new()
     {

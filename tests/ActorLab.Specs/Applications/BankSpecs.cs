@@ -100,6 +100,6 @@ public sealed class BankSpecs
         await lab.Shows("cluster show --node n1", "Count: 1");
         await lab.Succeeds("partition heal");
         await lab.Shows("live verdict", "Whole Cluster +broken");
-        await lab.Shows("live spec --print", "Left out: the setting akka.cluster.auto-down-unreachable-after");
+        await lab.Shows("live spec --print", "(?s)Left out: the setting akka.cluster.auto-down-unreachable-after.*Assert.Fail");
     }
 }

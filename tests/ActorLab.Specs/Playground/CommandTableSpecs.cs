@@ -71,7 +71,7 @@ public sealed class CommandTableSpecs
     /// <summary>The commands of a palette that the same hosts have share a row. An algorithm's own are left out.</summary>
     private static string TableOf((string Name, Command[] Commands)[] hosts)
     {
-        string[] own = [.. AlgorithmIndex.FormNames, "bank", "echo"];
+        string[] own = [.. AlgorithmIndex.FormNames, "bank", "echo", OperationPalettes.Client];
         var rows = from command in hosts.SelectMany(host => host.Commands).Distinct()
                    where !own.Contains(command.Palette)
                    let marks = string.Join(" | ", hosts.Select(host => host.Commands.Contains(command) ? "✓" : ""))

@@ -23,8 +23,8 @@ public sealed record PlayedCluster(string Description, int Nodes, IEnumerable<Da
     /// <summary>Further switches of <c>lab simulate</c>.</summary>
     public IEnumerable<string> Switches { get; init; } = [];
 
-    /// <summary>Whether it broke only the demand of a puzzle that each request is answered, which a simulation does not make.</summary>
-    public bool HasOnlyMissedAnswers { get; init; }
+    /// <summary>Why the test could pass although the run broke, and what to do about it; null if it would see the same failure.</summary>
+    public string? CannotCheck { get; init; }
 
     /// <summary>Writes a switch as C#.</summary>
     public Func<string, string> ExpressionOf { get; init; } = Literals.Quote;
@@ -35,8 +35,7 @@ public sealed record PlayedCluster(string Description, int Nodes, IEnumerable<Da
                 await File.WriteAllTextAsync(plan, Faults);
         """;
 
-    private static string CannotCheck => "\n        Assert.Fail("
-        + $"\"The run broke {LiveVerdict.AnswersName}. Call AnswersAtLeast in the description, and remove this line.\");";
+    private string FailAtEnd => CannotCheck is null ? "" : $"\n        Assert.Fail({Literals.Quote(CannotCheck)});";
 
     /// <param name="leftOut">Gets what the test cannot repeat.</param>
     public string ToTest(List<string> leftOut)
@@ -60,7 +59,7 @@ public sealed record PlayedCluster(string Description, int Nodes, IEnumerable<Da
                 public async Task The_properties_hold()
                 {{{(schedule.IsEmpty ? "" : WritePlan)}}
                     var run = await LabTest.Simulate<{{Description}}>({{words}}{{(schedule.IsEmpty ? "" : ", \"--plan\", plan")}});
-                    run.RequireHolds();{{(HasOnlyMissedAnswers ? CannotCheck : "")}}
+                    run.RequireHolds();{{FailAtEnd}}
                 }
             }
             """;

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorLab.Applications;
 using ActorLab.Checking;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
 

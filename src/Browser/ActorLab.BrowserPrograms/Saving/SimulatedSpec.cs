@@ -28,7 +28,11 @@ internal static class SimulatedSpec
         {
             HasScenario = hasScenario,
             Switches = [.. size, .. SettingsOf(run.Settings, secrets, leftOut)],
-            HasOnlyMissedAnswers = broken is [{ Name: AnswerCheck.Name }],
+
+            // Only a puzzle demands that each request is answered.
+            CannotCheck = broken is [{ Name: AnswerCheck.Name }]
+                ? $"The run broke {AnswerCheck.Name}. Call AnswersAtLeast in the description, and remove this line."
+                : null,
             ExpressionOf = secrets.ExpressionOf,
         };
         return played.ToTest(leftOut) + (program.Manifest is null ? DescriptionOf(program.Nodes[0], nodes, secrets) : "");
