@@ -35,6 +35,7 @@ public sealed class LiveActorSpecs
         await Says("actor fields n7/server", 1, "No actor n7/server");
         var request = Regex.Match((await lab.Pbm("message list colour --show requests")).Output, @"ms +(\d+) +n1/client is asked");
         await Says($"message follow {request.Groups[1]}", 0, @"(?s)n1/client is asked.*n1/client sends.* arrived");
+        Assert.DoesNotContain("message list", (await lab.Pbm("live spec raft --print")).Output, StringComparison.Ordinal);
 
         await Says("node kill n1", 0, "");
         await Says("actor fields n1/server", 1, "n1 is down");

@@ -16,11 +16,13 @@ public sealed class StageSpecs
         await page.HasOpened("paxos");
         await page.EvaluateAsync("""
             async () => {
-              const second = document.querySelector("main").appendChild(new (customElements.get("run-player"))());
+              const first = document.querySelector("run-player");
+              const subject = new first.subject.constructor(first.backend.notice);
+              const second = document.querySelector("main").appendChild(new first.constructor(subject));
               second.id = "second";
               second.reset();
-              second.warmUp();
-              await second.open({ saved: { setup: { name: "raft" }, branches: [["@400000"]] } });
+              subject.warmUp();
+              await second.open({ saved: { setup: { name: "raft" }, branches: [["@400000"]] } }, { left: new AbortController().signal });
             }
             """);
 

@@ -63,7 +63,7 @@ public sealed class ReleasedPlaygroundSpecs
     public async Task Each_link_leads_to_the_same_actors_and_nodes()
     {
         await using var site = await ServedSite.Start();
-        foreach (var (name, link) in Read(Newer, "links.json").Where(link => link.Key != "run-code"))
+        foreach (var (name, link) in Read(Newer, "links.json").Where(link => link.Key != "akka-code"))
         {
             var page = await site.Open($"{link!["fragment"]}");
             if (name.StartsWith("akka-", StringComparison.Ordinal))
@@ -73,8 +73,7 @@ public sealed class ReleasedPlaygroundSpecs
 
             foreach (var (part, lines) in link["shows"]!.AsObject().Where(pair => pair.Key is not ("scenario" or "waits")))
             {
-                // Requests go unanswered at that moment, so Recovery is in doubt too.
-                var expected = $"{lines}".Replace("? Whole Cluster: not judged", "? Not checked", StringComparison.Ordinal);
+                var expected = $"{lines}".Replace("not judged", "not checked", StringComparison.Ordinal);
                 await ShowsLines(page, part == "verdict" ? "run-verdict" : $".{part}", expected);
             }
 
@@ -100,7 +99,7 @@ public sealed class ReleasedPlaygroundSpecs
     public async Task Actors_without_a_Main_open_as_text_and_lead_to_todays_example()
     {
         await using var site = await ServedSite.Start();
-        var page = await site.Open($"{Read(Newer, "links.json")["run-code"]!["fragment"]}");
+        var page = await site.Open($"{Read(Newer, "links.json")["akka-code"]!["fragment"]}");
         await page.Shows(".editor", "class Account");
         await page.Shows(".earlier", "Copy them into today's version");
         await Assertions.Expect(page.Locator("run-code .primary")).ToBeHiddenAsync();

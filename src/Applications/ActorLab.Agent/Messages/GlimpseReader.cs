@@ -163,6 +163,7 @@ internal sealed class GlimpseReader(bool isThorough)
         {
             Form.Plain => value,
             Form.Fields when depth > 0 && reading.Read is not null => CopyFields(value, reading, depth),
+            Form.Items when ObjectText.OfLettersOrBytes(value) is { } whole => Shorten(whole, MaxLetters),
             Form.Items => CopyItems(value, reading, depth),
             Form.Worded => WordsOf(value),
             _ => reading.Bare,

@@ -46,6 +46,26 @@ internal static partial class ObjectText
         }
     }
 
+    /// <summary>Letters as one text, and of bytes only their number: the masker cannot find a secret in single items.</summary>
+    /// <param name="items">A collection of .NET's own.</param>
+    /// <returns>Null for other items.</returns>
+    public static string? OfLettersOrBytes(object items)
+    {
+        try
+        {
+            return items switch
+            {
+                IEnumerable<char> letters => string.Concat(letters.Take(MaxLetters + 1)),
+                IEnumerable<byte> bytes => $"{bytes.Count()} bytes",
+                _ => null,
+            };
+        }
+        catch (InvalidOperationException)
+        {
+            return ""; // Another thread has changed it, or it is an ImmutableArray that was never set.
+        }
+    }
+
     public static bool IsSecret(string name) => SecretName().IsMatch(name);
 
     public static string NameOf(Type type) => type.Name.Split('`')[0];
@@ -54,6 +74,11 @@ internal static partial class ObjectText
 
     private static string OfItems(IEnumerable items, int depth)
     {
+        if (OfLettersOrBytes(items) is { } whole)
+        {
+            return Of(whole);
+        }
+
         try
         {
             var first = items.Cast<object?>().Take(MaxItems + 1).ToList();

@@ -23,11 +23,19 @@ internal static partial class GivenFiles
         var outputs = built.Select(path => Path.GetDirectoryName(path)!).Distinct().ToList();
         var withSymbols = outputs.SelectMany(folder => Directory.GetFiles(folder, "*.pdb"))
             .Select(path => Path.ChangeExtension(path, "dll"));
-        var sources = built.Union(withSymbols).SelectMany(SourcesOf).Where(path => !IsGenerated(path) && File.Exists(path)).ToList();
-        var folders = sources.Select(path => Path.GetDirectoryName(path)!).Distinct().ToList();
+        var compiled = (from assembly in built.Union(withSymbols)
+                        from path in SourcesOf(assembly)
+                        where !IsGenerated(path) && File.Exists(path)
+                        select (Assembly: assembly, Path: path, Folder: Path.GetDirectoryName(path)!)).ToList();
+        var sources = compiled.Select(source => source.Path);
+        var folders = compiled.Select(source => source.Folder).Distinct();
+
+        // A description in a single file has no project. One that lies above it is somebody else's, and may span a whole disk.
+        var inProjects = compiled.Where(source => !source.Assembly.EndsWith(".Description.dll", StringComparison.Ordinal));
+        var projects = inProjects.Select(source => source.Folder).Distinct().Select(ProjectAbove).OfType<string>().Distinct();
         var settings = outputs.SelectMany(folder => SettingsBelow(folder, depth: 1))
             .Concat(folders.SelectMany(folder => SettingsBelow(folder, depth: 0)))
-            .Concat(folders.Select(ProjectAbove).OfType<string>().Distinct().SelectMany(folder => SettingsBelow(folder, MaxDepth)));
+            .Concat(projects.SelectMany(folder => SettingsBelow(folder, MaxDepth)));
         var named = arguments.Select(word => word[(word.IndexOf('=') + 1)..]).Where(path => FileValues.CanRead(path) && File.Exists(path));
         var files = named.Concat(settings).Concat(sources).Distinct().Take(MaxFiles).Select(Read).ToList();
         var ids = files.SelectMany(file => UserSecretsId().Matches(file.Text)).Select(match => match.Groups["id"].Value).Distinct();

@@ -60,7 +60,7 @@ public sealed class TraceMessages(Func<CancellationToken, Task<(Picture Picture,
     {
         public List<TraceEvent> Events => events;
 
-        /// <summary>The number of the message that an event is about. An operation has that of the first message that it sends.</summary>
+        /// <summary>The number of the message that an event is about. An operation has that of the first that it sends at once.</summary>
         public long NumberOf(TraceEvent? one) => one?.Kind switch
         {
             TraceKind.Send => numberOf(one),

@@ -10,7 +10,7 @@ public abstract record PlayedStep(long At)
     public static PlayedStep? OfCommand(long at, string palette, string command) => (palette, command) switch
     {
         ("time", "deliver" or "drop" or "duplicate" or "hold") => new LeftOut(at, $"time {command}, which acts on a single message"),
-        ("message", not "step") => new LeftOut(at, $"message {command}, which acts on a single message"),
+        ("message", not ("step" or "list" or "follow")) => new LeftOut(at, $"message {command}, which acts on a single message"),
         ("clocks", "skew" or "drift" or "bound") => new LeftOut(at, $"clocks {command}: all nodes have one clock"),
         (_, "crash-after") => new LeftOut(at, $"{palette} {command}: the node crashes between two steps instead"),
         ("actor", "crash") or ("cluster", "down" or "down-unreachable" or "join") or ("node", "add")
