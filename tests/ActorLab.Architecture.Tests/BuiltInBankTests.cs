@@ -6,7 +6,10 @@ namespace ActorLab.Tests.Architecture;
 public sealed partial class BuiltInBankTests
 {
     private static readonly string[] ItsOwn =
-        ["ActorLab.Bank/", "ActorLab.Applications/Bank/", "ActorLab.BrowserPrograms/Bank/", "ActorLab.Lab/Bank/"];
+    [
+        "ActorLab.Bank/", "ActorLab.Applications/Bank/", "ActorLab.BrowserPrograms/Bank/", "ActorLab.BrowserPrograms/BuiltIn/",
+        "ActorLab.Lab/Bank/",
+    ];
 
     /// <summary>These have other banks: in transactions and snapshots, and as a kind of history.</summary>
     private static readonly string[] WithOtherBanks =
@@ -21,7 +24,9 @@ public sealed partial class BuiltInBankTests
         [
             "ActorLab.Applications/Building/BuiltInApp.cs",
             "ActorLab.BrowserPrograms/Browser.cs",
+            "ActorLab.BrowserPrograms/Clients/BankOpening.cs",
             "ActorLab.BrowserPrograms/Clients/DescribedClients.cs",
+            "ActorLab.BrowserPrograms/Commands/BankNodes.cs",
             "ActorLab.BrowserPrograms/Loading/LoadedProgram.cs",
             "ActorLab.BrowserPrograms/ProgramApplication.cs",
             "ActorLab.BrowserPrograms/ProgramRun.cs",

@@ -38,7 +38,7 @@ public class ProgramApplication : IPageApplication
             InternalCurrentActorCellKeeper.Current is not null && TaskScheduler.Current is not ActorTaskScheduler;
     }
 
-    public bool IsOwn => this is not PrecompiledBank;
+    public virtual bool IsOwn => true;
 
     public IReadOnlyDictionary<string, bool> Typed => _program.Typed;
 

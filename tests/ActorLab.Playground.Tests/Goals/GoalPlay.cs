@@ -128,7 +128,8 @@ internal sealed class GoalPlay
 
     /// <summary>As in a browser, a run knows only its own algorithm.</summary>
     private static AlgorithmSet OwnerOf(string name) => new(() => [.. Page.Algorithms.All.Where(algorithm => algorithm.Families
-        .Select(family => family.Name).Concat(algorithm.Models.Select(model => model.Name)).Contains(name.Split(':')[0]))]);
+        .Select(family => family.Name).Concat(algorithm.Models.Select(model => model.Name))
+        .Contains(Page.Algorithms.FamilyName(name).Split(':')[0]))]);
 
     private IEnumerable<string> CommandsOnStage()
     {

@@ -3,7 +3,7 @@ using Akka.Actor;
 
 namespace ActorLab.BrowserPrograms;
 
-/// <summary>The rules for the <see cref="PrecompiledBank"/>, under which readers paste the settings of their own applications.</summary>
+/// <summary>The rules for the unedited bank, under which readers paste the settings of their own applications.</summary>
 public sealed class BankRules : SettingRules
 {
     private const string SystemName = "bank";

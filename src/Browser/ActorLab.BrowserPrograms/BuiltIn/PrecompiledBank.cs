@@ -15,6 +15,8 @@ public sealed class PrecompiledBank() : ProgramApplication(new LoadedProgram(Arr
     /// <summary>What <see cref="BankSources"/> compile to. The engine's packs have these.</summary>
     public static readonly string[] AssemblyNames = [$"App-{Compiler.Actors}", $"AppTest.Description-{Compiler.Actors}"];
 
+    public override bool IsOwn => false;
+
     public override SettingFrame[] Parameters => ClusterSetup.Parameters;
 
     public override string SummaryOf(ClusterSetup setup) => setup.Lesson == LessonValues.Replicator
