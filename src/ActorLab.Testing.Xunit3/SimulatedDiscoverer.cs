@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using System.Reflection;
 using Xunit.Sdk;
 using Xunit.v3;
 
@@ -17,13 +17,14 @@ internal sealed class SimulatedDiscoverer : IXunitTestCaseDiscoverer
                 : new FactDiscoverer().Discover(discoveryOptions, testMethod, factAttribute);
         }
 
-        var details = TestIntrospectionHelper.GetTestCaseDetails(discoveryOptions, testMethod, factAttribute);
-        return new([new SimulatedCase(details.ResolvedTestMethod, details.TestCaseDisplayName, details.UniqueID, factAttribute)]);
+        var name = factAttribute.DisplayName ?? $"{testMethod.TestClass.TestClassName}.{testMethod.MethodName}";
+        return new([new SimulatedCase(testMethod, name, UniqueIDGenerator.ForTestCase(testMethod.UniqueID, null, null), factAttribute)]);
     }
 }
 
 /// <summary>Runs as xunit's own cases do, except that the test method runs in <c>lab simulate --tests</c>.</summary>
-internal sealed class SimulatedCase : XunitTestCase, ISelfExecutingXunitTestCase
+/// <remarks>The runners of xunit.v3 differ between its versions 3 and 4, so this only gives them another method to call.</remarks>
+internal sealed class SimulatedCase : XunitTestCase
 {
     [Obsolete("Only xunit calls it, to read a case back.")]
     public SimulatedCase()
@@ -38,30 +39,20 @@ internal sealed class SimulatedCase : XunitTestCase, ISelfExecutingXunitTestCase
     {
     }
 
-    public async ValueTask<RunSummary> Run(
-        ExplicitOption explicitOption, IMessageBus messageBus, object?[] constructorArguments, ExceptionAggregator aggregator,
-        CancellationTokenSource cancellationTokenSource) => await new CaseRunner().Run(
-            this, await CreateTests(), messageBus, aggregator, cancellationTokenSource, TestCaseDisplayName, SkipReason, explicitOption,
-            constructorArguments);
-
-    private sealed class CaseRunner : XunitTestCaseRunner
+    /// <summary>It is static, so the test's class is created only in the simulation.</summary>
+    public static async Task Simulate(Type tests, MethodInfo method)
     {
-        protected override ValueTask<RunSummary> RunTest(XunitTestCaseRunnerContext ctxt, IXunitTest test) => new TestRunner().Run(
-            test, ctxt.MessageBus, ctxt.ConstructorArguments, ctxt.ExplicitOption, ctxt.Aggregator.Clone(), ctxt.CancellationTokenSource,
-            beforeAfterAttributes: []);
+        var output = await SimulatedTests.Run(tests, method);
+        TestContext.Current.TestOutputHelper?.WriteLine(output);
     }
 
-    private sealed class TestRunner : XunitTestRunner
+    public override ValueTask<IReadOnlyCollection<IXunitTest>> CreateTests()
     {
-        protected override async ValueTask<TimeSpan> RunTest(XunitTestRunnerContext ctxt)
-        {
-            var watch = Stopwatch.StartNew();
-            await ctxt.Aggregator.RunAsync(async () =>
-            {
-                var output = await SimulatedTests.Run(ctxt.Test.TestCase.TestClass.Class, ctxt.Test.TestMethod.Method);
-                TestContext.Current.TestOutputHelper?.WriteLine(output);
-            });
-            return watch.Elapsed;
-        }
+        var simulate = new XunitTestMethod(TestClass, typeof(SimulatedCase).GetMethod(nameof(Simulate))!, [], TestMethod.UniqueID);
+        var traits = Traits.ToDictionary(trait => trait.Key, IReadOnlyCollection<string> (trait) => trait.Value);
+        var test = new XunitTest(
+            this, simulate, Explicit, SkipReason, SkipType, SkipUnless, SkipWhen, TestCaseDisplayName, testIndex: 0, traits, timeout: null,
+            [TestClass.Class, TestMethod.Method]);
+        return new([test]);
     }
 }
