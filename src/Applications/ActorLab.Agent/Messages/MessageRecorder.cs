@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using Akka.Actor;
 using Akka.Actor.Internal;
-using Akka.Routing;
 
 namespace ActorLab.Agent;
 
@@ -10,7 +9,7 @@ namespace ActorLab.Agent;
 /// number and calls no code of the program, so a run is the same without it. It is not safe for several threads.
 /// </summary>
 /// <remarks>
-/// This file follows a message into a mailbox. The others have an actor's turns and life, <c>Ask</c>, remoting, and the journal.
+/// This file follows a message into a mailbox. The others have routing, an actor's turns and life, <c>Ask</c>, remoting and the journal.
 /// A browser interprets this code for each message, and there a call costs as much as a short method. So those are inlined.
 /// </remarks>
 /// <param name="host">Where the nodes run.</param>
@@ -18,16 +17,13 @@ namespace ActorLab.Agent;
 /// <param name="isThorough">See <see cref="GlimpseReader"/>.</param>
 public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? onlyThread = null, bool isThorough = false)
 {
-    private const int MaxEnvelopes = 6, MaxChopped = 200;
+    private const int MaxEnvelopes = 6;
 
     private readonly WatchedActors _actors = new(host);
     private readonly GlimpseReader _glimpses = new(isThorough);
     private readonly TypeTable<MessageClass> _classes = new(type => new MessageClass(type, host));
     private readonly List<MessageStep> _steps = [];
     private readonly List<MessageStep> _afterTurn = [];
-
-    /// <summary>The last messages that tail-chopping routers have taken. Those ask their routees later, from a timer.</summary>
-    private readonly List<PostedMessage> _chopped = [];
     private int _lastHop;
 
     /// <summary>Told each step when it is written.</summary>
@@ -112,45 +108,6 @@ public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? 
 
         return false;
     }
-
-    /// <summary>A router begins to hand a message on. Its routees get it before <see cref="HasRouted"/>.</summary>
-    public void Routes(ActorCell cell, object message)
-    {
-        var router = _actors.Of((ActorRefWithCell)cell.Self);
-        Thread.Routers.Push(router);
-        router.HasHandedOn = false;
-        router.InHand = message is RouterManagementMessage or IAutoReceivedMessage ? null : router.Take(message);
-        if (router.InHand?.Hop is { } hop && hop.Is(HopTraits.Own))
-        {
-            Write(HopEvent.Taken, router.Place, hop);
-        }
-    }
-
-    public void HasRouted()
-    {
-        if (!Thread.Routers.TryPop(out var router) || router.InHand is not { } posted)
-        {
-            return;
-        }
-
-        router.InHand = null;
-        if (router.HasHandedOn || !posted.Hop.Is(HopTraits.Own))
-        {
-            return;
-        }
-
-        if (router.Place.Type is nameof(TailChoppingPool) or nameof(TailChoppingGroup))
-        {
-            _chopped.RemoveRange(0, _chopped.Count < MaxChopped ? 0 : MaxChopped / 2);
-            _chopped.Add(posted);
-        }
-        else
-        {
-            Write(HopEvent.Lost, router.Place, posted.Hop, "the router has handed it to no routee");
-        }
-    }
-
-    private static bool IsFieldOf(object owner, object value) => ObjectText.FieldsOf(owner).Any(field => field.Value == value);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private int NextHop() => _lastHop = NewHopId is null ? _lastHop + 1 : NewHopId();
@@ -273,36 +230,6 @@ public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? 
         { IsHandling: true } => 0,
         _ => Thread.Cause,
     };
-
-    /// <summary>The message of the program's that one of Akka's actors is now passing on, at once or out of its buffer.</summary>
-    private PostedMessage? HandedOn(WatchedActor teller, object content)
-    {
-        var inHand = teller.InHand;
-        if (inHand?.Hop.Is(HopTraits.Own) == true && (inHand.Content == content || IsTakenOutOf(inHand, teller, content)))
-        {
-            teller.HasHandedOn = true;
-            return inHand;
-        }
-
-        for (var place = 0; place < teller.Kept.Count; place++)
-        {
-            var kept = teller.Kept[place];
-            if (kept.Content == content || IsTakenOutOf(kept, teller, content))
-            {
-                teller.Kept.RemoveAt(place);
-                return kept;
-            }
-        }
-
-        return null;
-    }
-
-    private PostedMessage? Chopped(object content) => _chopped.FindLast(posted => posted.Content == content);
-
-    /// <summary>A region's extractor may take the message for an entity out of an envelope of the program's.</summary>
-    private bool IsTakenOutOf(PostedMessage posted, WatchedActor teller, object content) =>
-        teller.Kind is PlaceKind.Region or PlaceKind.Shard && !ClassOf(content).IsOfAkka
-        && (posted == teller.InHand || IsFieldOf(posted.Content, content));
 
     /// <summary>The place of a reference that has no mailbox here.</summary>
     private ActorPlace PlaceOf(IActorRef to, object message, bool isRemote)
