@@ -41,6 +41,12 @@ public static class LabTest
     public static Task<LabTestResult> Simulate<TApp>(params string[] arguments)
         where TApp : Agent.ClusterApp => StartLab(typeof(TApp), Kept("simulate", ["--app", DescriptionOf<TApp>(), .. arguments]));
 
+    /// <summary>Like <see cref="Simulate"/>, for an application that the arguments name by its path. The lab builds it.</summary>
+    /// <typeparam name="TTests">Any type of the calling test project.</typeparam>
+    /// <param name="arguments">The switches of <c>lab simulate</c>, a word each, with <c>--app</c> among them.</param>
+    /// <exception cref="SpecFailure">The arguments make no sense, or the application does not build.</exception>
+    public static Task<LabTestResult> SimulateApp<TTests>(params string[] arguments) => StartLab(typeof(TTests), Kept("simulate", arguments));
+
     /// <summary>Runs one test of local actors under many schedules, in virtual time, as <c>lab simulate --test</c> does.</summary>
     /// <typeparam name="TTests">The class of the test. It may derive from Akka's <c>TestKit</c>.</typeparam>
     /// <param name="method">The name of a method without parameters, which throws if something is wrong.</param>

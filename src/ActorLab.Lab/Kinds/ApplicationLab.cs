@@ -63,16 +63,11 @@ internal sealed class ApplicationLab : AkkaLab
     public override IReadOnlyList<Palette> Palettes()
     {
         var application = _app.Application;
-        if (application.Description is null)
-        {
-            return CommonPalettes;
-        }
-
-        var operations = new OperationPalettes(application.Workloads, application.Commands, _users);
-        return application.IsBuiltIn
-            ? new BankSpecCommand(Parts.Folder, _users, application.Request, Live.Record, Parts.Survey.Ids.Count)
-                .AddTo(operations.AddTo(CommonPalettes, BankOperator.CommandsOver(Bank)))
-            : operations.AddTo(CommonPalettes, additions: []);
+        var palettes = application.Description is null
+            ? CommonPalettes
+            : new OperationPalettes(application.Workloads, application.Commands, _users)
+                .AddTo(CommonPalettes, application.IsBuiltIn ? BankOperator.CommandsOver(Bank) : []);
+        return new AppSpecCommand(Parts.Folder, _users, application, Live.Record).AddTo(palettes);
     }
 
     public override LessonSession? LessonsOver(IReadOnlyList<Palette> palettes) => _app.Application.IsBuiltIn

@@ -13,6 +13,9 @@ internal abstract class SpecCommand(DataFolder folder)
 
     private readonly ConcurrentQueue<PlayedStep> _typed = new();
 
+    /// <summary>Each saved project is a folder in this one.</summary>
+    protected string Root => Path.Combine(folder.Root, "specs");
+
     /// <summary>The steps that only the console knows of.</summary>
     protected IEnumerable<PlayedStep> Typed => _typed.Count < MaxTyped
         ? _typed
@@ -83,7 +86,7 @@ internal abstract class SpecCommand(DataFolder folder)
             return;
         }
 
-        var root = Enumerable.Range(1, int.MaxValue).Select(number => Path.Combine(folder.Root, "specs", $"{spec.Name}-{number}"))
+        var root = Enumerable.Range(1, int.MaxValue).Select(number => Path.Combine(Root, $"{spec.Name}-{number}"))
             .First(path => !Path.Exists(path));
         try
         {

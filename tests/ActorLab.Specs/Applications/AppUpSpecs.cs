@@ -12,7 +12,7 @@ public sealed class AppUpSpecs
     [Fact]
     public async Task A_hosted_application_keeps_its_data_through_a_split_and_a_kill_at_a_write()
     {
-        await using var lab = await LabProcess.Start("--app", Apps.Shop);
+        await using var lab = await LabProcess.Start("--app", Apps.Shop, "--env", "MAIL_PASSWORD=plumTree77");
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
         Uri Url(int node, string path) => new($"http://127.0.0.1:{lab.Run.Nodes[node - 1].ClientPort}/baskets/{path}");
         async Task<bool> Adds(string path) => (await http.PostAsync(Url(2, path), null)).IsSuccessStatusCode;
@@ -43,6 +43,11 @@ public sealed class AppUpSpecs
         Assert.Contains("SBR took decision", await lab.Succeeds("log peek --lines 200"), StringComparison.Ordinal);
         Assert.Matches("One Instance +holds", await lab.Succeeds("live verdict"));
         Assert.Contains("""{"exit":0,"verdict":"holds"}""", await lab.Succeeds("live verdict --json"), StringComparison.Ordinal);
+
+        var spec = await lab.Succeeds("live spec --print");
+        Assert.Matches(@"(?s)""do"":""journal"".*""do"":""cut"".*SimulateApp.*""--app"", Beside\(""[^""]*Shop\.dll""\)", spec);
+        Assert.Contains("""GetEnvironmentVariable("MAIL_PASSWORD")""", spec, StringComparison.Ordinal);
+        Assert.DoesNotContain("plumTree77", spec, StringComparison.Ordinal);
 
         await lab.Succeeds("journal kill n2,n3");
         _ = http.PostAsync(Url(2, "ann/8"), null);

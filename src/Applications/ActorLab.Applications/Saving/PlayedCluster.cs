@@ -5,12 +5,11 @@ using ActorLab.Workbench;
 namespace ActorLab.Applications;
 
 /// <summary>A played run of a cluster, from which a test is written that simulates it under the same faults.</summary>
-/// <param name="Description">The type of its description, as C#.</param>
 /// <param name="Nodes">How many started.</param>
 /// <param name="Faults">All that were recorded.</param>
 /// <param name="Began">When the simulation's time begins, on the clock of the faults.</param>
 /// <param name="Ended">When the run was saved.</param>
-public sealed record PlayedCluster(string Description, int Nodes, IEnumerable<DatedFault> Faults, long Began, long Ended)
+public sealed record PlayedCluster(int Nodes, IEnumerable<DatedFault> Faults, long Began, long Ended)
 {
     /// <summary>The faults go on for at least this long after the last one.</summary>
     public static readonly TimeSpan Afterwards = TimeSpan.FromSeconds(5);
@@ -29,6 +28,9 @@ public sealed record PlayedCluster(string Description, int Nodes, IEnumerable<Da
     /// <summary>Writes a switch as C#.</summary>
     public Func<string, string> ExpressionOf { get; init; } = Literals.Quote;
 
+    /// <summary>Further members of the test's class, as C#.</summary>
+    public string Members { get; init; } = "";
+
     private static string WritePlan => """
 
                 var plan = Path.Combine(AppContext.BaseDirectory, "saved-faults.json");
@@ -37,8 +39,9 @@ public sealed record PlayedCluster(string Description, int Nodes, IEnumerable<Da
 
     private string FailAtEnd => CannotCheck is null ? "" : $"\n        Assert.Fail({Literals.Quote(CannotCheck)});";
 
+    /// <param name="method">Of <c>LabTest</c>, with its type argument.</param>
     /// <param name="leftOut">Gets what the test cannot repeat.</param>
-    public string ToTest(List<string> leftOut)
+    public string ToTest(string method, List<string> leftOut)
     {
         var schedule = HasScenario ? [] : ToSchedule(leftOut);
         List<string> arguments = ["--faults", "none", "--runs", $"{Runs}", .. Switches];
@@ -58,9 +61,9 @@ public sealed record PlayedCluster(string Description, int Nodes, IEnumerable<Da
                 [Fact]
                 public async Task The_properties_hold()
                 {{{(schedule.IsEmpty ? "" : WritePlan)}}
-                    var run = await LabTest.Simulate<{{Description}}>({{words}}{{(schedule.IsEmpty ? "" : ", \"--plan\", plan")}});
+                    var run = await LabTest.{{method}}({{words}}{{(schedule.IsEmpty ? "" : ", \"--plan\", plan")}});
                     run.RequireHolds();{{FailAtEnd}}
-                }
+                }{{Members}}
             }
             """;
     }

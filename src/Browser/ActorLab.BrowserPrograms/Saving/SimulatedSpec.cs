@@ -24,7 +24,7 @@ internal static class SimulatedSpec
         var description = program.Manifest is { } manifest ? $"global::{manifest.Type.Replace('+', '.')}" : "SavedNodes";
         var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == VerdictKind.Violated).ToList();
         string[] size = program.Manifest?.Programs is [{ Count: var described }] && described != nodes ? ["--nodes", $"{nodes}"] : [];
-        var played = new PlayedCluster(description, nodes, moments[^1].Recorded, began, moments[^1].Time)
+        var played = new PlayedCluster(nodes, moments[^1].Recorded, began, moments[^1].Time)
         {
             HasScenario = hasScenario,
             Switches = [.. size, .. SettingsOf(run.Settings, secrets, leftOut)],
@@ -35,7 +35,8 @@ internal static class SimulatedSpec
                 : null,
             ExpressionOf = secrets.ExpressionOf,
         };
-        return played.ToTest(leftOut) + (program.Manifest is null ? DescriptionOf(program.Nodes[0], nodes, secrets) : "");
+        var test = played.ToTest($"Simulate<{description}>", leftOut);
+        return test + (program.Manifest is null ? DescriptionOf(program.Nodes[0], nodes, secrets) : "");
     }
 
     private static bool HasBegun(ClusterMoment moment) => moment.Akka.Program?.Clients == ClientsPhase.Sending
