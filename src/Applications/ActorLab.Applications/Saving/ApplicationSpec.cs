@@ -31,6 +31,7 @@ public sealed record ApplicationSpec(Application Application, PlayedCluster Play
         var text = ProgramSpecText.Source($"the package {Xunit.Kit}", Xunit, Broken, LeftOut, test);
         var files = new Dictionary<string, string> { [$"{ProgramSpecText.Name}.cs"] = text };
         List<string> references = [.. Xunit.PackageReferences];
+        var assembly = Application.IsBuiltIn ? Path.ChangeExtension(BankSources.Description, "Description") : "Specs";
         if (Application.IsBuiltIn)
         {
             foreach (var (path, source) in BankSources.Files)
@@ -41,7 +42,7 @@ public sealed record ApplicationSpec(Application Application, PlayedCluster Play
             references.Add($"""<ProjectReference Include="src/{BankSources.Project}" />""");
         }
 
-        files[$"{ProgramSpecText.Name}.csproj"] = ProgramSpecText.Project("Specs", references);
+        files[$"{ProgramSpecText.Name}.csproj"] = ProgramSpecText.Project(assembly, references);
         return (new SavedSpec(ProgramSpecText.Name, text, LeftOut, Xunit), files);
     }
 
