@@ -58,8 +58,8 @@ internal sealed class LiveLab : IAsyncDisposable
     /// <summary>Writes the figures so far of the experiment that this lab belongs to; null for other labs. Called for every frame.</summary>
     public Action<OutputWriter>? Experiment { get; set; }
 
-    /// <summary>As far as the judges have got; null before their first look. See <see cref="LiveVerdict.AsOf"/>.</summary>
-    public IReadOnlyList<LiveVerdict>? Verdicts(ScenarioPlan plan, long now, string? gap) => Loads.Verdicts(plan, now) ?? Judge.Find(plan)?.Verdicts(now, gap);
+    /// <summary>As far as the judges have got; null before their first look. See <see cref="RunFinding.AsOf"/>.</summary>
+    public IReadOnlyList<RunFinding>? Verdicts(ScenarioPlan plan, long now, string? gap) => Loads.Verdicts(plan, now) ?? Judge.Find(plan)?.Verdicts(now, gap);
 
     /// <summary>The code is in the fragment, which browsers send to nobody.</summary>
     public string NewLink(bool onlyWatches = false) =>

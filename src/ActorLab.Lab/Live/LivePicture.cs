@@ -51,7 +51,7 @@ internal sealed class LivePicture
     /// <param name="turns">The turns to draw; at least one.</param>
     /// <param name="broken">The property whose breach is marked; null for none.</param>
     /// <param name="struck">All faults of the lab so far.</param>
-    public static Picture Of(RunWatch watch, IReadOnlyList<FollowedTurn> turns, LiveVerdict? broken, IReadOnlyList<DatedFault> struck)
+    public static Picture Of(RunWatch watch, IReadOnlyList<FollowedTurn> turns, RunFinding? broken, IReadOnlyList<DatedFault> struck)
     {
         var shown = WithChanges(turns);
         var picture = new LivePicture(watch.Scenario, [.. shown.Select(one => one.Turn)]);

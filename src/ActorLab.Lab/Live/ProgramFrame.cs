@@ -21,14 +21,10 @@ internal sealed class ProgramFrame(Supervisor supervisor, LabTime time, LiveLab 
 
     public override IEnumerable<ScenarioOffer> Offers => [new(bin.Name, bin.Workload.Promise, bin.FirstCommand("n1").Replace("'", ""))];
 
-    public static IReadOnlyList<LiveVerdict> VerdictsOf(LivePrograms bin) =>
+    public static IReadOnlyList<RunFinding> VerdictsOf(LivePrograms bin) =>
     [
-        .. bin.Diaries.FirstBreach is { } breach
-            ? [new LiveVerdict(
-                "Protocol", "Nodes write only well-formed messages.", VerdictKind.Violated, breach.At, Shown(breach.Sentence))]
-            : Array.Empty<LiveVerdict>(),
-        .. bin.Load.Findings.Select(finding => new LiveVerdict(
-            finding.Name, bin.Workload.Promise, finding.Verdict, finding.At ?? 0, Shown(finding.Sentence))),
+        .. bin.Diaries.FirstBreach is { } breach ? [BreachOf(breach.At, breach.Sentence)] : Array.Empty<RunFinding>(),
+        .. bin.Load.Findings.Select(finding => finding with { Claim = bin.Workload.Promise, Sentence = Shown(finding.Sentence) }),
     ];
 
     public override Frame Complete(Frame frame, IReadOnlyList<NodeWatch> nodes, OutputWriter news) =>
@@ -67,6 +63,9 @@ internal sealed class ProgramFrame(Supervisor supervisor, LabTime time, LiveLab 
             Time = time.Of(bin.Plan)?.State.ToFrame(),
         };
     }
+
+    private static RunFinding BreachOf(long at, string sentence) =>
+        new("Protocol", Basis.Nodes, VerdictKind.Violated, Shown(sentence)) { Claim = "Nodes write only well-formed messages.", At = at };
 
     private static string Shown(string text) => SafeText.Escape(SafeText.Shorten(text, 1_000));
 

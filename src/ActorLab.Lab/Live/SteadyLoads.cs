@@ -29,7 +29,7 @@ internal sealed class SteadyLoads(
     public bool CanLoad(ScenarioPlan plan) => UsersOf(plan) is { Clients: not null } or { Operate: not null } or { Form.Live.Load: not null };
 
     /// <summary>What the history of a scenario's load says; null if its turns are judged instead.</summary>
-    public IReadOnlyList<LiveVerdict>? Verdicts(ScenarioPlan plan, long now) =>
+    public IReadOnlyList<RunFinding>? Verdicts(ScenarioPlan plan, long now) =>
         UsersOf(plan).Judged is { } judged ? [judged.Verdict(CrdtWorkload.EndlessClaim, now)] : null;
 
     /// <summary>Sets the rate. The palette is needed for a scenario whose load consists of console commands.</summary>

@@ -57,5 +57,5 @@ internal abstract class LivePalette(LiveLab live)
         },
     };
 
-    protected static void Show(CommandContext c, IReadOnlyList<LiveVerdict> verdicts) => VerdictTable.Show(c, verdicts, LivePicture.TimeOf);
+    protected static void Show(CommandContext c, IReadOnlyList<RunFinding> verdicts) => VerdictTable.Show(c, verdicts, LivePicture.TimeOf);
 }

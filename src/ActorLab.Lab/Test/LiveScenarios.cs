@@ -1,4 +1,3 @@
-using ActorLab.Checking;
 using ActorLab.Cluster;
 using ActorLab.Controller;
 using ActorLab.Core;
@@ -22,7 +21,7 @@ internal sealed class LiveScenarios(ScenarioPalette palette, LiveLab live) : ILi
     public async Task<IEnumerable<RunFinding>> JudgeTurns(ScenarioPlan plan, long until, string? gap, CancellationToken stopped)
     {
         await live.Judge.CatchUp(plan.Name).WaitAsync(stopped).ConfigureAwait(false);
-        return live.Judge.Find(plan)?.Verdicts(until, gap).Select(FindingOf) ?? [];
+        return live.Judge.Find(plan)?.Verdicts(until, gap).Select(ForTest) ?? [];
     }
 
     public async Task<Picture?> PictureOf(ScenarioPlan plan, RunResult result)
@@ -52,12 +51,10 @@ internal sealed class LiveScenarios(ScenarioPalette palette, LiveLab live) : ILi
         return new ImpossibleAnswer(onLabClock, evidence.Verdict.Sentence);
     }
 
-    private static RunFinding FindingOf(LiveVerdict verdict) => new(
-        verdict.Name == Recovery.Name ? $"{verdict.Name} (the property)" : verdict.Name,
-        Basis.Turns,
-        verdict.Verdict,
-        verdict.Sentence)
+    /// <summary>A test has its own check called Recovery, and keeps only the times of failures.</summary>
+    private static RunFinding ForTest(RunFinding finding) => finding with
     {
-        At = verdict.Verdict == VerdictKind.Violated ? verdict.At : null,
+        Name = finding.Name == Recovery.Name ? $"{finding.Name} (the property)" : finding.Name,
+        At = finding.IsBroken ? finding.At : null,
     };
 }

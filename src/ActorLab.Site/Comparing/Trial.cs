@@ -70,7 +70,7 @@ internal sealed class Trial
     /// <summary>Whether the first node leads, the request finds a quiet network, and the moment for the fault comes.</summary>
     public bool IsComparable { get; }
 
-    public Standing? Broken => Run.Now.Scene.Standings.Value.FirstOrDefault(standing => standing.Holds == false);
+    public RunFinding? Broken => Run.Now.Scene.Findings.Value.FirstOrDefault(finding => finding.IsBroken);
 
     public TrialOutcome Outcome => Waiting.Count() switch
     {

@@ -53,7 +53,7 @@ internal sealed class RoleWatch(LabSpec spec, SpecSubject? subject) : IDisposabl
 
     private static ClusterForm FormOf(Scenario scenario) => new(scenario.Name, "", _ => scenario);
 
-    private static void RequireEvidence(IReadOnlyList<LiveVerdict> verdicts, string[] names)
+    private static void RequireEvidence(IReadOnlyList<RunFinding> verdicts, string[] names)
     {
         var lacking = verdicts.Where(verdict => verdict.Verdict != VerdictKind.Holds).ToList();
         var needsAny = names.Length == 0 && lacking.Count == verdicts.Count;
@@ -64,13 +64,13 @@ internal sealed class RoleWatch(LabSpec spec, SpecSubject? subject) : IDisposabl
     }
 
     /// <summary>A turn that throws or fails an assertion is in no feed, so the roles themselves are asked too.</summary>
-    private string? BreachIn(IReadOnlyList<LiveVerdict> verdicts) =>
+    private string? BreachIn(IReadOnlyList<RunFinding> verdicts) =>
         verdicts.Where(verdict => verdict.Verdict == VerdictKind.Violated)
             .Select(verdict => $"{verdict.Name} is broken. {verdict.Sentence}")
             .Concat(spec.Nodes.SelectMany(node => node.RoleFailures))
             .FirstOrDefault();
 
-    private IReadOnlyList<LiveVerdict> Verdicts()
+    private IReadOnlyList<RunFinding> Verdicts()
     {
         lock (_lock)
         {

@@ -122,12 +122,12 @@ internal sealed class ProgramRun : IApplicationRun
         };
     }
 
-    public LiveVerdict[] Verdicts(long now)
+    public RunFinding[] Verdicts(long now)
     {
         var ofNodes = _cluster.Judges.JudgeCluster(now).Where(finding => finding.Name != SingleInstanceJudge.Name);
         var failures = ofNodes.Append(_crash).OfType<RunFinding>().Where(finding => finding.Verdict == VerdictKind.Violated).ToList();
         var claims = _cluster.Judges.JudgeClaims(_program.Manifest?.Demands.Claims ?? []);
-        List<LiveVerdict> verdicts = [.. failures.Concat(claims).Select(finding => finding.ToVerdict(now))];
+        List<RunFinding> verdicts = [.. failures.Concat(claims).Select(finding => finding with { At = finding.At ?? now })];
 
         // The checks of members and instances would be wrong about a program that forms several clusters.
         var clusters = _cluster.Nodes.Select(node => node.Membership?.System.Name).OfType<string>().Distinct();
@@ -143,9 +143,8 @@ internal sealed class ProgramRun : IApplicationRun
         if (failures.Count == 0)
         {
             // To have seen nothing wrong is no evidence that the program is right.
-            verdicts.Add(new LiveVerdict(
-                NoFailures, "No process crashes, no actor fails again and again, and every message can be serialized.",
-                VerdictKind.NotJudged, 0, "None was seen so far."));
+            const string claim = "No process crashes, no actor fails again and again, and every message can be serialized.";
+            verdicts.Add(new RunFinding(NoFailures, Basis.Nodes, VerdictKind.NotJudged, "None was seen so far.") { Claim = claim });
         }
 
         return Clients?.Revise(verdicts, now) ?? [.. verdicts];

@@ -45,7 +45,7 @@ internal sealed class BreakCommand(
         }
     }
 
-    private async Task<LiveVerdict> Provoke(ScenarioPlan plan, CancellationToken stopped)
+    private async Task<RunFinding> Provoke(ScenarioPlan plan, CancellationToken stopped)
     {
         try
         {

@@ -39,14 +39,16 @@ public static class WatchedOrders
     /// <param name="workloads">Of the description.</param>
     /// <param name="now">The time.</param>
     /// <param name="remedy">A clause that says how those workloads are checked.</param>
-    public static IEnumerable<LiveVerdict> Verdicts(AppWatch watch, IReadOnlyList<WorkloadManifest> workloads, long now, string remedy)
+    public static IEnumerable<RunFinding> Verdicts(AppWatch watch, IReadOnlyList<WorkloadManifest> workloads, long now, string remedy)
     {
         var unjudged =
             from workload in workloads
             where !IsJudged(workload) && workload.Kind != WorkloadKind.Operation
-            select new LiveVerdict(
-                $"{workload.Kind} {workload.Name}", "The answers are what the description allows.", VerdictKind.NotJudged, 0,
-                $"It needs a whole history: {remedy}.");
+            let name = $"{workload.Kind} {workload.Name}"
+            select new RunFinding(name, Basis.Clients, VerdictKind.NotJudged, $"It needs a whole history: {remedy}.")
+            {
+                Claim = "The answers are what the description allows.",
+            };
         return watch.Verdicts(now).Where(verdict => workloads.Any(IsJudged) || verdict.Name != KeptWrites.Name).Concat(unjudged);
     }
 

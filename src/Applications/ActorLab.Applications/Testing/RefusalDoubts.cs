@@ -40,7 +40,7 @@ internal static class RefusalDoubts
 
     /// <param name="verdict">Of a running lab.</param>
     /// <param name="refusals">All so far.</param>
-    public static LiveVerdict Apply(LiveVerdict verdict, IReadOnlyList<AgentEvent> refusals) =>
+    public static RunFinding Apply(RunFinding verdict, IReadOnlyList<AgentEvent> refusals) =>
         verdict.Verdict == VerdictKind.Violated && !IsOfPlacement(verdict.Name)
             && RefusalCauses.FirstOf(refusals) is { } first && first.At <= verdict.At
             ? verdict with { Verdict = VerdictKind.Undecided, Sentence = RefusalCauses.WithCause(verdict.Sentence, refusals) }

@@ -66,7 +66,7 @@ public sealed class LiveApp : IOperationHost
         }
     }
 
-    public IReadOnlyList<LiveVerdict> Verdicts()
+    public IReadOnlyList<RunFinding> Verdicts()
     {
         lock (_gate)
         {

@@ -78,11 +78,13 @@ public sealed class ProgramRequests
 
     /// <summary>For a running lab.</summary>
     /// <returns>Null if enough were answered.</returns>
-    public LiveVerdict? Verdict()
+    public RunFinding? Verdict()
     {
         lock (_gate)
         {
-            return AreMostlyUnanswered(_recentCalm) ? new(Name, Claim, VerdictKind.Undecided, 0, Explain(_recentCalm)) : null;
+            return AreMostlyUnanswered(_recentCalm)
+            ? new(Name, Basis.Nodes, VerdictKind.Undecided, Explain(_recentCalm)) { Claim = Claim }
+            : null;
         }
     }
 

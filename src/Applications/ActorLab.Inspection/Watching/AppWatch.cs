@@ -1,4 +1,3 @@
-using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Workbench;
 
@@ -75,25 +74,23 @@ public sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan stale
     }
 
     /// <summary>What was broken once stays broken. The first verdict costs time for each living entity.</summary>
-    public LiveVerdict[] Verdicts(long now)
+    public RunFinding[] Verdicts(long now)
     {
         var instances = judges.JudgeInstances();
-        LiveVerdict?[] onlyIfWrong =
+        var caveat = instances.Holds ? judges.InstanceCaveat : null;
+        RunFinding?[] onlyIfWrong =
         [
-            judges.ShardIdFailure is { } failure ? new(failure.Name, ShardIdJudge.Claim, failure.Verdict, now, failure.Sentence) : null,
-            judges.SeedNodeDoubt is { } doubt ? new(doubt.Name, FirstSeedJudge.Claim, doubt.Verdict, now, doubt.Sentence) : null,
+            judges.ShardIdFailure is { } failure ? failure with { Claim = ShardIdJudge.Claim, At = now } : null,
+            judges.SeedNodeDoubt is { } doubt ? doubt with { Claim = FirstSeedJudge.Claim, At = now } : null,
             judges.Requests.Verdict(),
         ];
         return
         [
-            new(instances.Name, SingleInstanceJudge.Claim, instances.Verdict, instances.At ?? now, instances.Sentence)
-            {
-                Caveat = instances.Verdict == VerdictKind.Holds ? judges.InstanceCaveat : null,
-            },
+            instances with { Claim = SingleInstanceJudge.Claim, At = instances.At ?? now, Caveat = caveat },
             _writes.Verdict(now),
             _cluster.Verdict,
             _outages.Verdict(now),
-            .. onlyIfWrong.OfType<LiveVerdict>(),
+            .. onlyIfWrong.OfType<RunFinding>(),
         ];
     }
 }

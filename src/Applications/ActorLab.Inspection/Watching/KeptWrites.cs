@@ -16,7 +16,7 @@ public sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
 
     private readonly Dictionary<string, KeyLedger> _ledgers = [];
     private readonly OrderedDictionary<string, string> _doubts = [];
-    private LiveVerdict? _broken;
+    private RunFinding? _broken;
     private long _writes;
     private long _goodReads;
 
@@ -67,7 +67,7 @@ public sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
         }
         else if (calmSince <= settledBy && ledger.WrittenAt <= settledBy)
         {
-            _broken = new(Name, Claim, VerdictKind.Violated, now, verdict.Sentence);
+            _broken = Finding(VerdictKind.Violated, verdict.Sentence, now);
         }
         else
         {
@@ -75,7 +75,7 @@ public sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
         }
     }
 
-    public LiveVerdict Verdict(long now)
+    public RunFinding Verdict(long now)
     {
         if (_broken is not null)
         {
@@ -84,12 +84,15 @@ public sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
 
         if (_doubts.Count > 0)
         {
-            return new(Name, Claim, VerdictKind.Undecided, 0, _doubts.GetAt(0).Value);
+            return Finding(VerdictKind.Undecided, _doubts.GetAt(0).Value);
         }
 
         return _goodReads == 0
-            ? new(Name, Claim, VerdictKind.NotJudged, 0, "No read of the steady load has followed an acknowledged write.")
-            : new(Name, Claim, VerdictKind.Holds, now,
-                $"{Counted.Of(_writes, "acknowledged write")}, and {Counted.Of(_goodReads, "read")} that missed no earlier one.");
+            ? Finding(VerdictKind.NotJudged, "No read of the steady load has followed an acknowledged write.")
+            : Finding(VerdictKind.Holds,
+                $"{Counted.Of(_writes, "acknowledged write")}, and {Counted.Of(_goodReads, "read")} that missed no earlier one.", now);
     }
+
+    private static RunFinding Finding(VerdictKind verdict, string sentence, long? at = null) =>
+        new(Name, Basis.Clients, verdict, sentence) { Claim = Claim, At = at };
 }

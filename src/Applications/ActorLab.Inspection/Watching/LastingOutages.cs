@@ -11,7 +11,7 @@ namespace ActorLab.Inspection;
 /// </summary>
 public sealed class LastingOutages
 {
-    public const string Name = LiveVerdict.RecoveryName;
+    public const string Name = RunFinding.RecoveryName;
 
     private const string Claim = "Once the faults are over and the cluster has had time to recover, each kind of request is answered.";
     private const long Second = 1_000_000;
@@ -30,7 +30,7 @@ public sealed class LastingOutages
 
     /// <summary>For each kind that has never been answered, how many of its requests are under way.</summary>
     private readonly OrderedDictionary<string, int> _unproven = [];
-    private LiveVerdict? _broken;
+    private RunFinding? _broken;
     private long? _healthySince;
 
     /// <summary>How long the cluster may take, by its own settings.</summary>
@@ -91,7 +91,7 @@ public sealed class LastingOutages
         }
     }
 
-    public LiveVerdict Verdict(long now)
+    public RunFinding Verdict(long now)
     {
         if (_broken is not null)
         {
@@ -102,31 +102,32 @@ public sealed class LastingOutages
         {
             if (outage.Losses >= DoubtfulLosses && (target.Part == "" || outage.IsLasting(now)))
             {
-                return Open(VerdictKind.Undecided, $"{target.Unanswered(outage)}. {Outlook(outage, now)}");
+                return Finding(VerdictKind.Undecided, $"{target.Unanswered(outage)}. {Outlook(outage, now)}");
             }
         }
 
         if (_lastLosses.Count == DoubtfulLosses && now - _lastLosses.Peek() < RecentMicros)
         {
-            return Open(VerdictKind.Undecided, $"Several requests of the last {RecentMicros / Second} s got no answer.");
+            return Finding(VerdictKind.Undecided, $"Several requests of the last {RecentMicros / Second} s got no answer.");
         }
 
         if (_unproven.FirstOrDefault(kind => kind.Value > 0).Key is { } awaited)
         {
-            return Open(VerdictKind.Undecided, $"No request “{awaited}” has been answered yet.");
+            return Finding(VerdictKind.Undecided, $"No request “{awaited}” has been answered yet.");
         }
 
         if (_outages.Keys.FirstOrDefault(target => target.Part == "") is { } lost)
         {
-            return Open(VerdictKind.NotJudged, $"The last “{lost.Kind}” got no answer, and none has been sent since.");
+            return Finding(VerdictKind.NotJudged, $"The last “{lost.Kind}” got no answer, and none has been sent since.");
         }
 
         return _answeredKinds.Count == 0
-            ? Open(VerdictKind.NotJudged, "No request has ended yet.")
-            : new(Name, Claim, VerdictKind.Holds, now, $"The last request of each kind was answered: {Kinds()}.");
+            ? Finding(VerdictKind.NotJudged, "No request has ended yet.")
+            : Finding(VerdictKind.Holds, $"The last request of each kind was answered: {Kinds()}.", now);
     }
 
-    private static LiveVerdict Open(VerdictKind verdict, string sentence) => new(Name, Claim, verdict, 0, sentence);
+    private static RunFinding Finding(VerdictKind verdict, string sentence, long? at = null) =>
+        new(Name, Basis.Nodes, verdict, sentence) { Claim = Claim, At = at };
 
     private string Kinds() => Phrases.Listed(_answeredKinds.Order(StringComparer.Ordinal));
 
@@ -141,7 +142,7 @@ public sealed class LastingOutages
         {
             var sentence = $"{target.Unanswered(outage)}, although all nodes were one cluster without a fault for "
                 + $"{Durations.Format(RecoversWithin)}.";
-            _broken ??= new(Name, Claim, VerdictKind.Violated, now, sentence);
+            _broken ??= Finding(VerdictKind.Violated, sentence, now);
         }
     }
 

@@ -24,7 +24,7 @@ public sealed class WholeCluster
 
     private long? _splitSince;
 
-    public LiveVerdict Verdict { get; private set; } = Undecided("No node has been asked yet.");
+    public RunFinding Verdict { get; private set; } = Finding(VerdictKind.Undecided, "No node has been asked yet.");
 
     /// <summary>Since when every look has found one cluster and no fault; null if the last look did not.</summary>
     public long? CalmSince { get; private set; }
@@ -43,20 +43,21 @@ public sealed class WholeCluster
         if (now - _splitSince >= SplitSeconds * 1_000_000L)
         {
             var sentence = $"{split} were still separate clusters after {SplitSeconds} s without a fault. Clusters never merge.";
-            Verdict = new(Name, Claim, VerdictKind.Violated, now, sentence);
+            Verdict = Finding(VerdictKind.Violated, sentence, now);
         }
         else if (obstacle is not null)
         {
-            Verdict = Undecided(obstacle);
+            Verdict = Finding(VerdictKind.Undecided, obstacle);
         }
         else
         {
             var sentence = $"Each running node sees {NamesIn(views[0])} as up and reachable, and no other member.";
-            Verdict = new(Name, Claim, VerdictKind.Holds, now, sentence);
+            Verdict = Finding(VerdictKind.Holds, sentence, now);
         }
     }
 
-    private static LiveVerdict Undecided(string sentence) => new(Name, Claim, VerdictKind.Undecided, 0, sentence);
+    private static RunFinding Finding(VerdictKind verdict, string sentence, long? at = null) =>
+        new(Name, Basis.Nodes, verdict, sentence) { Claim = Claim, At = at };
 
     private static string NamesIn(SeenCluster view) => string.Join(", ", view.Members!.Select(member => member.Node));
 

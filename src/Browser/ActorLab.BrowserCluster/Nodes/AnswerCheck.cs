@@ -7,10 +7,10 @@ namespace ActorLab.BrowserCluster;
 /// <summary>The property that a puzzle adds. Without it, an actor that never replies would pass, because it acknowledges nothing.</summary>
 public sealed class AnswerCheck(int fromSecond)
 {
-    public const string Name = LiveVerdict.AnswersName;
+    public const string Name = RunFinding.AnswersName;
 
     private readonly string _claim = $"Every request that begins after {fromSecond} s is answered.";
-    private LiveVerdict? _broken;
+    private RunFinding? _broken;
     private long _answered;
 
     public void Ended(Inspection.PendingRequest pending, long now, Outcome outcome)
@@ -27,15 +27,18 @@ public sealed class AnswerCheck(int fromSecond)
         else
         {
             var sentence = $"The request “{pending.Request.Text}” at {ClusterMoment.NameOf(pending.Began)} got no answer.";
-            _broken ??= new(Name, _claim, VerdictKind.Violated, now, sentence);
+            _broken ??= Finding(VerdictKind.Violated, sentence, now);
         }
     }
 
     /// <summary>It takes the place of the check of lasting outages, because it demands more.</summary>
-    public LiveVerdict[] AddTo(IEnumerable<LiveVerdict> others, long now) =>
+    public RunFinding[] AddTo(IEnumerable<RunFinding> others, long now) =>
         [.. others.Where(verdict => verdict.Name != Inspection.LastingOutages.Name), Verdict(now)];
 
-    private LiveVerdict Verdict(long now) => _broken ?? (_answered == 0
-        ? new(Name, _claim, VerdictKind.NotJudged, 0, "No such request has ended yet.")
-        : new(Name, _claim, VerdictKind.Holds, now, $"{Counted.Of(_answered, "request")} answered."));
+    private RunFinding Verdict(long now) => _broken ?? (_answered == 0
+        ? Finding(VerdictKind.NotJudged, "No such request has ended yet.")
+        : Finding(VerdictKind.Holds, $"{Counted.Of(_answered, "request")} answered.", now));
+
+    private RunFinding Finding(VerdictKind verdict, string sentence, long? at = null) =>
+        new(Name, Basis.Clients, verdict, sentence) { Claim = _claim, At = at };
 }

@@ -75,7 +75,7 @@ public sealed class ClusterMoment : Moment<ClusterMoment>
 
     public FaultBand[] Bands => [.. FaultRecord.Bands(Recorded, Time - FaultBand.WindowMicros)];
 
-    public LiveVerdict[] Verdicts { get; }
+    public RunFinding[] Verdicts { get; }
 
     /// <inheritdoc cref="IApplicationRun.HasClients"/>
     public bool HasClients { get; }

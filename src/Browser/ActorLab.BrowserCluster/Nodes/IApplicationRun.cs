@@ -28,5 +28,5 @@ public interface IApplicationRun
     /// <returns>The frame with what only the application knows.</returns>
     AkkaFrame Look(AkkaFrame frame, List<RunningNode> living);
 
-    LiveVerdict[] Verdicts(long now);
+    RunFinding[] Verdicts(long now);
 }

@@ -34,7 +34,7 @@ internal sealed class DescribedClients
     private readonly TaskCompletionSource _begun = new();
     private readonly TaskCompletionSource _finished = new();
     private RunClients? _clients;
-    private LiveVerdict[] _final = [];
+    private RunFinding[] _final = [];
 
     /// <param name="cluster">Its nodes start after this.</param>
     /// <param name="program">With a description.</param>
@@ -86,7 +86,7 @@ internal sealed class DescribedClients
 
     /// <summary>Ends the faults, and then checks the whole history.</summary>
     /// <returns>What the judges have found.</returns>
-    public async Task<LiveVerdict[]> Finish()
+    public async Task<RunFinding[]> Finish()
     {
         EndFaults();
         await _finished.Task.ConfigureAwait(false);
@@ -94,7 +94,7 @@ internal sealed class DescribedClients
     }
 
     /// <summary>Once the whole history is checked, that verdict counts, and whatever the running checks find broken.</summary>
-    public LiveVerdict[] Revise(List<LiveVerdict> running, long now)
+    public RunFinding[] Revise(List<RunFinding> running, long now)
     {
         if (Phase == ClientsPhase.Finished)
         {
@@ -106,7 +106,7 @@ internal sealed class DescribedClients
             var (name, sentence) = Phase == ClientsPhase.Finishing
                 ? ("Whole History", "The nodes recover, and then the last reads are sent.")
                 : (ScenarioPlayer.Name, "Its steps are under way.");
-            running.Add(new LiveVerdict(name, "", VerdictKind.Undecided, 0, sentence));
+            running.Add(new RunFinding(name, Basis.Clients, VerdictKind.Undecided, sentence));
         }
 
         return _answers?.AddTo(running, now) ?? [.. running];
@@ -268,13 +268,13 @@ internal sealed class DescribedClients
         return [.. ofCluster, .. _cluster.Judges.JudgeClaims(_manifest.Demands.Claims), .. scenario, _crash() ?? AppJudges.KeptRunning];
     }
 
-    private static LiveVerdict[] VerdictsOf(RunResult result)
+    private static RunFinding[] VerdictsOf(RunResult result)
     {
-        List<LiveVerdict> verdicts =
-            [.. result.Findings.Select(finding => (finding with { At = finding.At + result.Began }).ToVerdict(Reported.Now))];
+        List<RunFinding> verdicts =
+            [.. result.Findings.Select(finding => finding with { At = (finding.At + result.Began) ?? Reported.Now })];
         if (result.Verdict == VerdictKind.Undecided && !verdicts.Exists(verdict => verdict.Verdict == VerdictKind.Undecided))
         {
-            verdicts.Add(new LiveVerdict("Evidence", "", VerdictKind.Undecided, 0, result.Sentence));
+            verdicts.Add(new RunFinding("Evidence", Basis.Clients, VerdictKind.Undecided, result.Sentence));
         }
 
         return [.. verdicts];

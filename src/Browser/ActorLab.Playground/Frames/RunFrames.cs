@@ -32,7 +32,7 @@ internal sealed class RunFrames(Run run, Outcomes? outcomes = null)
     }
 
     public static string TitleOf(Run run, Moment tip) =>
-        tip.Scene.Standings.Value.FirstOrDefault(standing => standing.Holds == false) is { } broken
+        tip.Scene.Findings.Value.FirstOrDefault(finding => finding.IsBroken) is { } broken
             ? $"{SceneFrames.NameOf(run, tip)}: {broken.Name} is broken"
             : SceneFrames.NameOf(run, tip);
 

@@ -38,7 +38,7 @@ public sealed class SceneFrames(Run run)
         return new ScenarioFrame(
             _subject.Palette, run.Setup.Values, "", form.Live.Legend, form.Leading is not null,
             Array.ConvertAll(_parts, part => part.FrameIn(form)),
-            [.. scene.Standings.Value.Select(standing => VerdictOf(standing, scene.Time))])
+            [.. scene.Findings.Value.Select(finding => VerdictOf(finding, scene.Time))])
         {
             Traits = _traits,
             Stage = _stage is null ? null : Staging.At(_stage, _subject.Scenario!.Illustration, soFar) with { Outcomes = outcomes },
@@ -72,10 +72,11 @@ public sealed class SceneFrames(Run run)
         }
     }
 
-    private static VerdictFrame VerdictOf(Standing standing, long time) => new(
-        standing.Name, standing.Claim, standing.Verdict.ToStyle(), SafeText.Shorten(standing.Sentence, 2 * MaxText), time)
+    private static VerdictFrame VerdictOf(RunFinding finding, long time) => finding.ToFrame() with
     {
-        Headline = standing.Headline is { } headline ? SafeText.Shorten(headline, MaxText) : null,
+        At = time,
+        Sentence = SafeText.Shorten(finding.Sentence, 2 * MaxText),
+        Headline = finding.Headline is { } headline ? SafeText.Shorten(headline, MaxText) : null,
     };
 
     private static TimerFrame TimerOf(RunningTimer timer) => new(timer.Role.ToString(), timer.Name, timer.Due, timer.Length);

@@ -43,9 +43,9 @@ public static class ModelWords
             output.Line($"under way: {message.Label ?? message.Name} from {message.Key.From} to {message.To}", Tone.Dim);
         }
 
-        foreach (var standing in scene.Standings.Value.Where(standing => standing.Holds != false))
+        foreach (var finding in scene.Findings.Value.Where(finding => !finding.IsBroken))
         {
-            output.Line($"{standing.Name} {(standing.Holds == true ? "holds" : "is not checked")}", Tone.Dim);
+            output.Line($"{finding.Name} {(finding.Holds ? "holds" : "is not checked")}", Tone.Dim);
         }
 
         ShowViolations(run, output);
@@ -53,9 +53,9 @@ public static class ModelWords
 
     public static void ShowViolations(SteeredRun run, OutputWriter output)
     {
-        foreach (var standing in run.Now.Scene.Standings.Value.Where(standing => standing.Holds == false))
+        foreach (var finding in run.Now.Scene.Findings.Value.Where(finding => finding.IsBroken))
         {
-            output.Line($"{Broken(standing.Name)}: {standing.Sentence}", Tone.Bad);
+            output.Line($"{Broken(finding.Name)}: {finding.Sentence}", Tone.Bad);
         }
     }
 

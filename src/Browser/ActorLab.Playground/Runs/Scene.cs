@@ -1,4 +1,3 @@
-using ActorLab.Checking;
 using ActorLab.Core.Figures;
 
 namespace ActorLab.Playground;
@@ -59,13 +58,13 @@ public sealed record Scene
     /// <summary>What led to it.</summary>
     public required Lazy<IReadOnlyList<ToldTurn>> Told { get; init; }
 
-    public required Lazy<IReadOnlyList<Standing>> Standings { get; init; }
+    public required Lazy<IReadOnlyList<RunFinding>> Findings { get; init; }
 
     /// <summary>The lines of the roles' source that ran on the way to it.</summary>
     public required Lazy<IReadOnlyList<SourceLine>> Lines { get; init; }
 
     /// <summary>What is wrong, in the algorithm's terms; null if no property is broken.</summary>
-    public string? Violation => Standings.Value.FirstOrDefault(standing => standing.Holds == false)?.Sentence;
+    public string? Violation => Findings.Value.FirstOrDefault(finding => finding.IsBroken)?.Sentence;
 
     /// <summary>Why the run cannot go on; null if it can.</summary>
     public string? Ending { get; init; }
@@ -101,49 +100,3 @@ public sealed record Flight(long Id, Address From, Address To, object Message, I
 
 /// <summary>An armed timer, which expires at <paramref name="Due"/> after <paramref name="Length"/> microseconds in all.</summary>
 public sealed record RunningTimer(Address Role, string Name, long Due, long Length);
-
-/// <summary>The verdict on a property so far.</summary>
-/// <param name="Name">Of the property.</param>
-/// <param name="Claim">What it claims.</param>
-/// <param name="Holds">Null where nothing has been judged.</param>
-/// <param name="Sentence">What was judged, what is wrong, or why nothing was judged.</param>
-public sealed record Standing(string Name, string Claim, bool? Holds, string Sentence)
-{
-    public VerdictKind Verdict => Holds switch
-    {
-        true => VerdictKind.Holds,
-        false => VerdictKind.Violated,
-        null => IsInDoubt ? VerdictKind.Undecided : VerdictKind.NotJudged,
-    };
-
-    /// <summary>Whether there was something to judge, and it could not be judged.</summary>
-    public bool IsInDoubt { get; private init; }
-
-    public string? Headline { get; private init; }
-
-    /// <summary>The same, after the headline that names a false premise, if there is one.</summary>
-    public Standing Under(string? headline) =>
-        headline is null ? this : this with { Sentence = $"{headline} {Sentence}", Headline = headline };
-
-    public static Standing Held(Property property) => new(property.Name, property.Claim, true, "It has held after every step so far.");
-
-    public static Standing NotJudged(Property property, string why) => new(property.Name, property.Claim, null, why);
-
-    public static Standing InDoubt(Property property, string why) => NotJudged(property, why) with { IsInDoubt = true };
-
-    public static Standing Broken(Property property, string sentence) => new(property.Name, property.Claim, false, sentence);
-
-    public static Standing Failure(string sentence) => new("The code", "No turn throws, or fails an assertion.", false, sentence);
-
-    /// <summary>A role may assert what its links promise. Once they have broken that promise, its failure proves no mistake.</summary>
-    public static Standing Failure(string sentence, Scenario scenario, FaultsSoFar faults) =>
-        faults.RepeatedMessages && scenario is { Network: { FifoPerLink: true, Duplicating: false }, Faults.Duplicates: 0 }
-            ? Failure($"A message was repeated, and it assumes that none is. {sentence}") with { Holds = null, IsInDoubt = true }
-            : Failure(sentence);
-
-    public static Standing WithoutEvidence(Property property) => NotJudged(
-        property, $"It has nothing to check yet: there has been no {property.TestedBy?.Noun ?? "step"}.");
-
-    public static Standing Outside(Property property, Assumption assumption) =>
-        InDoubt(property, $"The algorithm assumes what is no longer true: {assumption.Claim}");
-}

@@ -21,7 +21,7 @@ public static class RunSpec
         }
 
         var subject = SpecSubject.Of(algorithm, name, run.Setup.Values.ToMap(pair => pair.Key, pair => pair.Value));
-        var verdicts = run.Now.Scene.Standings.Value.ToMap(standing => standing.Name, standing => standing.Verdict);
+        var verdicts = run.Now.Scene.Findings.Value.ToMap(finding => finding.Name, finding => finding.Verdict);
         var played =
             new PlayedRoles(algorithm, subject, scenario, StepsOf(run, subject), verdicts) { Nodes = run.Setup.Cluster?.Nodes ?? 0 };
         var files = RunSources.Masked(request.Files, request.Originals);
@@ -73,8 +73,8 @@ public static class RunSpec
             if (isCalm && faults.Count > 0)
             {
                 isCalm = false;
-                var held = moment.Before!.Scene.Standings.Value.Where(standing => standing.Holds == true);
-                steps.Add(new PlayedStep.Reached(at, [.. held.Select(standing => standing.Name)]));
+                var held = moment.Before!.Scene.Findings.Value.Where(finding => finding.Holds);
+                steps.Add(new PlayedStep.Reached(at, [.. held.Select(finding => finding.Name)]));
             }
 
             if (line is not null && Commands.WordsOf(line) is [var palette, var command, ..]

@@ -188,7 +188,7 @@ public sealed class SteeredRun : Run, IFaultHost
     /// <summary>Only of those that a finite story can violate.</summary>
     private Property? Broken() =>
         Checker.Target.Properties.OfType<Property.Always>().FirstOrDefault(
-            property => Now.Scene.Standings.Value.Any(one => one.Name == property.Name && one.Holds == false));
+            property => Now.Scene.Findings.Value.Any(one => one.Name == property.Name && one.IsBroken));
 
     private void Take(Func<StoryStep, bool> isWanted, string otherwise)
     {

@@ -17,7 +17,7 @@ internal sealed class WorldScenes(Subject subject, CheckerSetup checker, Walker 
     private readonly Dictionary<Scene, List<Offer>?> _ways = new(ReferenceEqualityComparer.Instance);
 
     /// <summary>Before a start is chosen.</summary>
-    public static Scene Blank() => new() { Told = new([]), Standings = new([]), Lines = new([]) };
+    public static Scene Blank() => new() { Told = new([]), Findings = new([]), Lines = new([]) };
 
     /// <summary>The command of <c>time</c> that a step is for a message; null if it is not about that message.</summary>
     public static string? CommandOn(Address from, Address to, object message, StoryStep step) =>
@@ -55,16 +55,17 @@ internal sealed class WorldScenes(Subject subject, CheckerSetup checker, Walker 
         if (taken.World is not { } world)
         {
             var error = step.Error ?? step.Boots.First(boot => boot.Error is not null).Error!;
-            return scene with { Standings = new([.. from.Scene.Standings.Value, Standing.Failure(error)]), Ending = "The step failed." };
+            var failure = PropertyFindings.Failure(error);
+            return scene with { Findings = new([.. from.Scene.Findings.Value, failure]), Ending = "The step failed." };
         }
 
         _view.Show(world);
         var assumption = subject.Scenario?.Assumption is { } assumed && !assumed.Holds(_view) ? assumed : null;
         var before = from.Number == 0 ? [] : _ways[from.Scene];
         List<Offer>? way = before is { Count: < MaxStepsOfEndlessRun } && IsWithinBounds(world) ? [.. before, taken] : null;
-        var standings = Judge(from, taken, world, assumption);
-        var isOver = standings.Exists(standing => standing.Holds == false);
-        standings.AddRange(walker.Space.Properties.OfType<Property.Temporal>().Select(property => Judge(property, way)));
+        var findings = Judge(from, taken, world, assumption);
+        var isOver = findings.Exists(finding => finding.IsBroken);
+        findings.AddRange(walker.Space.Properties.OfType<Property.Temporal>().Select(property => Judge(property, way)));
         var steps = offers.DistinctBy(offer => offer.Label).Select(offer => offer.Step.Value).ToList();
         scene = scene with
         {
@@ -74,7 +75,7 @@ internal sealed class WorldScenes(Subject subject, CheckerSetup checker, Walker 
             Down = _view.Addresses.Where(address => !_view.IsUp(address)).Select(address => address.Node).ToSet(),
             Flights = [.. (walker.Space.UnderWay(world) ?? []).Select((message, i) => FlightOf(message, i + 1, steps, from.Scene, step))],
             Timers = [.. steps.Where(one => one.Kind == StepKind.Expire).Select(TimerOf)],
-            Standings = new(standings),
+            Findings = new(findings),
             Ending = assumption is not null ? $"The run ends, because the algorithm assumes what is no longer true: {assumption.Claim}"
                 : isOver ? "The run ends at its first violation."
                 : offers.Count == 0 ? "Nothing more can happen."
@@ -119,29 +120,28 @@ internal sealed class WorldScenes(Subject subject, CheckerSetup checker, Walker 
             : variable with { HasChanged = false })];
     }
 
-    private List<Standing> Judge(Moment from, Offer taken, int[] world, Assumption? broken)
+    private List<RunFinding> Judge(Moment from, Offer taken, int[] world, Assumption? broken)
     {
-        var standings = new List<Standing>();
+        var findings = new List<RunFinding>();
         foreach (var property in walker.Space.Properties.OfType<Property.Always>())
         {
-            standings.Add(broken is null ? Judge(property, from, taken) : Standing.Outside(property, broken));
+            findings.Add(broken is null ? Judge(property, from, taken) : property.Outside(broken));
         }
 
         if (IsWithinBounds(world) && walker.Space.ValidEnd is { } isValid && walker.IsEnd(world) && !isValid(_view))
         {
-            standings.Add(Standing.Broken(ModelChecker.DeadlockFreedom, "Nothing more can happen, and the work is not done."));
+            findings.Add(ModelChecker.DeadlockFreedom.Broken("Nothing more can happen, and the work is not done."));
         }
 
-        return standings;
+        return findings;
     }
 
-    private Standing Judge(Property.Temporal property, List<Offer>? way) =>
+    private RunFinding Judge(Property.Temporal property, List<Offer>? way) =>
         way is not null && EndlessRuns.Violation(walker.Space, way, property) is { } sentence
-            ? Standing.Broken(property, sentence)
-            : Standing.NotJudged(
-                property, "It speaks of runs without end, so no run so far can show that it holds. Ask the checker at the start.");
+            ? property.Broken(sentence)
+            : property.NotJudged("It speaks of runs without end, so no run so far can show that it holds. Ask the checker at the start.");
 
-    private Standing Judge(Property.Always property, Moment from, Offer taken)
+    private RunFinding Judge(Property.Always property, Moment from, Offer taken)
     {
         try
         {
@@ -149,17 +149,17 @@ internal sealed class WorldScenes(Subject subject, CheckerSetup checker, Walker 
             {
                 var story = checker.StoryOf(from.Path().Skip(1).Select(moment => moment.Move).Append(taken.Move));
                 var words = new StoryWords(subject.Family.Name, checker.Target, subject.Forms);
-                return Standing.Broken(property, words.Ending(story, property) ?? property.Claim).Under(words.Headline(story, property));
+                return property.Broken(words.Ending(story, property) ?? property.Claim).Under(words.Headline(story, property));
             }
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
-            return Standing.Broken(property, $"The property itself threw {error.GetType().Name}: {error.Message}");
+            return property.Broken($"The property itself threw {error.GetType().Name}: {error.Message}");
         }
 
-        var hadEvidence = from.Scene.Standings.Value.Any(standing => standing.Name == property.Name && standing.Holds == true);
+        var hadEvidence = from.Scene.Findings.Value.Any(finding => finding.Name == property.Name && finding.Holds);
         var hasEvidence = RunEvidence.For(property) is { } evidence ? Shows(taken.Step.Value, evidence) : from.Number > 0;
-        return hadEvidence || hasEvidence ? Standing.Held(property) : Standing.WithoutEvidence(property);
+        return hadEvidence || hasEvidence ? property.Held() : property.WithoutEvidence();
     }
 
     private bool Shows(StoryStep step, RunEvidence evidence)

@@ -22,7 +22,7 @@ internal sealed class LiveSimulation
     private readonly SimulatedNodes _nodes;
     private readonly SimulatedCommands _commands;
     private readonly List<Reply> _replies = [];
-    private readonly RunStandings _standings;
+    private readonly SimulatedFindings _findings;
     private readonly HashSet<object> _lies = new(ReferenceEqualityComparer.Instance);
     private readonly List<FaultAction> _faults = [];
     private List<TurnSeen> _turns = [];
@@ -46,8 +46,8 @@ internal sealed class LiveSimulation
             Array.ForEach(_run.Places.Nodes, node => node.Clock.Epoch = ClusterEpoch);
         }
 
-        _standings = new RunStandings(subject, setup.Options.Properties ?? [], _run);
-        _nodes.Verdicts = () => _standings.Verdicts(IsDisturbed);
+        _findings = new SimulatedFindings(subject, setup.Options.Properties ?? [], _run);
+        _nodes.Verdicts = () => _findings.Verdicts(IsDisturbed);
         RunTo(0);
     }
 
@@ -119,7 +119,7 @@ internal sealed class LiveSimulation
             Timers = TimersAfter(before),
             Turns = turns.ConvertAll(turn => turn.AsHappening()),
             Told = new(() => Tell(_subject, before, scene!, turns, command)),
-            Standings = _standings.Now(hasSteps: before is not null, IsDisturbed),
+            Findings = _findings.Now(hasSteps: before is not null, IsDisturbed),
             Lines = new(lines),
             Ending = Ending(),
         };

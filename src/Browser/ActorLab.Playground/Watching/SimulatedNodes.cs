@@ -34,7 +34,7 @@ internal sealed class SimulatedNodes
     public int LastRule { get; set; }
 
     /// <summary>Judges the run so far.</summary>
-    public Func<List<IVerdictRow>> Verdicts { get; set; } = () => [];
+    public Func<List<RunFinding>> Verdicts { get; set; } = () => [];
 
     public List<Reply> Waiting { get; } = [];
 

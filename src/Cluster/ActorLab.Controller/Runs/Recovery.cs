@@ -15,7 +15,7 @@ namespace ActorLab.Controller;
 /// <param name="Limit">See <see cref="Run.RecoversWithin"/>.</param>
 public sealed record Recovery(Seq<(NodeId Node, long? After)> Served, long? AllUp, TimeSpan Limit)
 {
-    public const string Name = LiveVerdict.RecoveryName;
+    public const string Name = RunFinding.RecoveryName;
 
     /// <summary>After this, the nodes that serve are left alone: one whose operations always lose against theirs is not failing to recover.</summary>
     private static readonly TimeSpan Contention = TimeSpan.FromSeconds(5);

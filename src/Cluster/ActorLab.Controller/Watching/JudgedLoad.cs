@@ -17,7 +17,7 @@ public sealed class JudgedLoad(Supervisor supervisor, Func<string, RunClients> c
 
     private readonly Lock _gate = new();
     private Stretch? _stretch;
-    private LiveVerdict? _broken;
+    private RunFinding? _broken;
     private int _stretches;
 
     private Seq<int> Lives => [.. supervisor.Nodes.Select(node => node.Life is NodeLife.Running or NodeLife.Paused ? node.Starts : 0)];
@@ -37,20 +37,21 @@ public sealed class JudgedLoad(Supervisor supervisor, Func<string, RunClients> c
     }
 
     /// <summary>What was broken once stays broken.</summary>
-    public LiveVerdict Verdict(string claim, long now)
+    public RunFinding Verdict(string claim, long now)
     {
         lock (_gate)
         {
             // The history comes first: if no node has ended after that, none had before.
             var history = _stretch?.Clients.ToHistory() ?? History.Empty;
-            var finding = judge(_stretch?.Lives == Lives ? history : History.Empty);
-            if (finding.Verdict == VerdictKind.Violated)
+            var finding = judge(_stretch?.Lives == Lives ? history : History.Empty) with { Claim = claim };
+            if (finding.IsBroken)
             {
-                _broken ??= new(finding.Name, claim, VerdictKind.Violated, _stretch!.Clients.Began + (finding.At ?? 0), finding.Sentence);
+                _broken ??= finding with { At = _stretch!.Clients.Began + (finding.At ?? 0) };
             }
 
-            return _broken ?? (finding.Verdict == VerdictKind.Holds ? new(finding.Name, claim, VerdictKind.Holds, now, finding.Sentence)
-                : new(finding.Name, claim, VerdictKind.NotJudged, 0, history.Operations.IsEmpty ? "It is checked while the steady load runs." : finding.Sentence));
+            var why = history.Operations.IsEmpty ? "It is checked while the steady load runs." : finding.Sentence;
+            return _broken
+                ?? (finding.Holds ? finding with { At = now } : finding with { Verdict = VerdictKind.NotJudged, Sentence = why });
         }
     }
 

@@ -25,7 +25,7 @@ public sealed class RunWatch : IDisposable
     private readonly FollowedRun _run;
     private readonly List<HistoryWatch> _histories;
     private readonly ConcurrentDictionary<string, IReadOnlyList<FollowedTurn>> _scenes = new(StringComparer.Ordinal);
-    private volatile IReadOnlyList<LiveVerdict> _verdicts;
+    private volatile IReadOnlyList<RunFinding> _verdicts;
     private long _through;
     private long _lastEnd;
     private TimeSpan _clockBound;
@@ -71,8 +71,8 @@ public sealed class RunWatch : IDisposable
 
     private bool CanBeJudged => Scenario.Timing != Timing.SynchronousRounds;
 
-    /// <summary>See <see cref="LiveVerdict.AsOf"/>.</summary>
-    public IReadOnlyList<LiveVerdict> Verdicts(long now, string? gap) =>
+    /// <summary>See <see cref="RunFinding.AsOf"/>.</summary>
+    public IReadOnlyList<RunFinding> Verdicts(long now, string? gap) =>
         [.. _verdicts.Select(verdict => verdict.AsOf(now, gap, _source.Machines?.Holdup))];
 
     /// <summary>The turns that led to a property's breach; null if it is not broken.</summary>
@@ -83,7 +83,7 @@ public sealed class RunWatch : IDisposable
     public long Advance(bool isUrgent)
     {
         var now = _source.Horizon;
-        List<LiveVerdict> verdicts;
+        List<RunFinding> verdicts;
         try
         {
             Read(now);
@@ -100,7 +100,7 @@ public sealed class RunWatch : IDisposable
 
         foreach (var broken in verdicts.Where(verdict => verdict.Verdict == VerdictKind.Violated))
         {
-            _scenes.GetOrAdd(broken.Name, _ => Recent.Around(broken.At));
+            _scenes.GetOrAdd(broken.Name, _ => Recent.Around(broken.At!.Value));
         }
 
         _verdicts = verdicts;
@@ -158,7 +158,7 @@ public sealed class RunWatch : IDisposable
         }
     }
 
-    private List<LiveVerdict> Judged() =>
+    private List<RunFinding> Judged() =>
     [
         .. Scenario.Properties.OfType<Property.Always>().Select(property =>
             Of(property, _run.BreachOf(property), _run.DoubtOf(property)) ?? Unbroken(property, _through, _run.EvidenceFor(property))),
@@ -169,9 +169,13 @@ public sealed class RunWatch : IDisposable
             .Select(property => Idle(property, "One finite run cannot decide it: use lab check or lab simulate.")),
     ];
 
-    private LiveVerdict? Of(Property property, Since? breach, Since? doubt) =>
-        breach is not null ? new(property.Name, property.Claim, VerdictKind.Violated, breach.At, breach.Sentence)
-        : doubt is not null ? new(property.Name, property.Claim, VerdictKind.Undecided, doubt.At, doubt.Sentence) { NeedsFreshStart = doubt.At > 0 && CanBeJudged }
+    private RunFinding? Of(Property property, Since? breach, Since? doubt) =>
+        breach is not null ? RunFinding.Of(property, VerdictKind.Violated, breach.Sentence) with { At = breach.At }
+        : doubt is not null ? RunFinding.Of(property, VerdictKind.Undecided, doubt.Sentence) with
+        {
+            At = doubt.At,
+            NeedsFreshStart = doubt.At > 0 && CanBeJudged,
+        }
         : null;
 
     private static (long Count, string Sentence) EvidenceOf(HistoryWatch history) => (
@@ -179,9 +183,9 @@ public sealed class RunWatch : IDisposable
         (history.Judged == 0 ? "No operation that it is about has succeeded yet." : $"Checked on {Counted.Of(history.Judged, "successful operation")}.")
         + (history.LeftOut == 0 ? "" : $" It promises nothing for {Counted.Of(history.LeftOut, "other")}."));
 
-    private static LiveVerdict Unbroken(Property property, long through, (long Count, string Sentence) evidence) =>
-        evidence.Count == 0 ? Idle(property, evidence.Sentence) : new(property.Name, property.Claim, VerdictKind.Holds, through, evidence.Sentence);
+    private static RunFinding Unbroken(Property property, long through, (long Count, string Sentence) evidence) => evidence.Count == 0
+        ? Idle(property, evidence.Sentence)
+        : RunFinding.Of(property, VerdictKind.Holds, evidence.Sentence) with { At = through };
 
-    private static LiveVerdict Idle(Property property, string sentence) =>
-        new(property.Name, property.Claim, VerdictKind.NotJudged, 0, sentence);
+    private static RunFinding Idle(Property property, string sentence) => RunFinding.Of(property, VerdictKind.NotJudged, sentence);
 }

@@ -15,11 +15,11 @@ public sealed class AppWatchTests
     private AppWatch _watch = new(new NodeJudges(), startsEmpty: true);
     private long _now;
 
-    private LiveVerdict Writes => _watch.Verdicts(_now)[1];
+    private RunFinding Writes => _watch.Verdicts(_now)[1];
 
-    private LiveVerdict OneCluster => _watch.Verdicts(_now)[2];
+    private RunFinding OneCluster => _watch.Verdicts(_now)[2];
 
-    private LiveVerdict Recovered => _watch.Verdicts(_now)[3];
+    private RunFinding Recovered => _watch.Verdicts(_now)[3];
 
     [Theory]
     [InlineData("add", null, null, "“add” got")]

@@ -39,7 +39,7 @@ public sealed class LiveVerdictTests
     [Fact]
     public void Holds_expires_and_broken_does_not()
     {
-        var holds = new LiveVerdict("P", "", VerdictKind.Holds, 1_000_000, "");
+        var holds = new RunFinding("P", Basis.Turns, VerdictKind.Holds, "") { At = 1_000_000 };
         Assert.Equal(VerdictKind.Holds, holds.AsOf(2_000_000, null).Verdict);
         Assert.Equal(VerdictKind.Undecided, holds.AsOf(9_000_000, null).Verdict);
         Assert.Equal(VerdictKind.Undecided, holds.AsOf(2_000_000, "A gap.").Verdict);

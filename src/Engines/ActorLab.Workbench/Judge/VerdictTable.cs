@@ -4,19 +4,6 @@ using ActorLab.Core;
 
 namespace ActorLab.Workbench;
 
-/// <summary>The verdict on one property.</summary>
-public interface IVerdictRow
-{
-    string Name { get; }
-
-    VerdictKind Verdict { get; }
-
-    /// <summary>Since when, in microseconds; 0 if no time applies.</summary>
-    long At { get; }
-
-    string Sentence { get; }
-}
-
 /// <summary>What <c>live verdict</c> prints and how it ends, in a lab and in the playground.</summary>
 public static class VerdictTable
 {
@@ -24,7 +11,7 @@ public static class VerdictTable
     /// <param name="verdicts">One for each property.</param>
     /// <param name="timeOf">Words the time of a verdict.</param>
     /// <exception cref="CommandFailed">A property is broken or in doubt, or none was judged.</exception>
-    public static void Show(CommandContext c, IReadOnlyList<IVerdictRow> verdicts, Func<long, string> timeOf)
+    public static void Show(CommandContext c, IReadOnlyList<RunFinding> verdicts, Func<long, string> timeOf)
     {
         c.Table(["property", "verdict", "why"], verdicts.Select(one => new[] { Cell.Strong(one.Name), WordsOf(one), one.Sentence }));
         c.Conclude(verdicts.Select(one => one.Verdict).Worst().ToWord());
@@ -33,7 +20,7 @@ public static class VerdictTable
             throw new CommandFailed($"{worst.Name} is {WordsOf(worst).Text}.");
         }
 
-        Cell WordsOf(IVerdictRow verdict) => verdict.Verdict switch
+        Cell WordsOf(RunFinding verdict) => verdict.Verdict switch
         {
             VerdictKind.Holds => Cell.Good("holds"),
             VerdictKind.Violated => Cell.Bad($"broken{Since(verdict)}"),
@@ -41,6 +28,6 @@ public static class VerdictTable
             _ => Cell.Dim("not checked"),
         };
 
-        string Since(IVerdictRow verdict) => verdict.At == 0 ? "" : $" since {timeOf(verdict.At)}";
+        string Since(RunFinding verdict) => verdict.At is > 0 and var at ? $" since {timeOf(at)}" : "";
     }
 }
