@@ -21,7 +21,7 @@ internal static class BattleShow
             c.Line((string)violation!, Tone.Warn);
         }
 
-        c.Table(["condition", "verdict", "claim"],
+        c.Table(["condition", "verdict", "meaning"],
         [
             Judged("IC1", (string)battle["ic1"]!, "All loyal lieutenants obey the same order."),
             Judged("IC2", (string)battle["ic2"]!, "If the commander is loyal, they obey the order that he sends."),
@@ -65,7 +65,7 @@ internal static class BattleShow
             "holds" => Cell.Good(verdict),
             "broken" => Cell.Bad(verdict),
             "vacuous" => Cell.Dim(verdict),
-            _ => Cell.Warn(verdict),
+            _ => Cell.Warn("not checked"),
         },
         verdict switch
         {

@@ -35,7 +35,8 @@ internal static class AppBench
         using var signals = new StopSignals();
         var trouble = await SimulationTrouble.Of(Measure, signals.Token).ConfigureAwait(false);
         return trouble is not null ? throw new CommandFailed(trouble)
-            : differing.Count > 0 ? throw new CommandFailed($"These seeds did not repeat: {string.Join(", ", differing.Take(20))}.")
+            : differing.Count > 0
+                ? throw new CommandFailed($"The runs with these seeds did not repeat: {string.Join(", ", differing.Take(20))}.")
             : ExitCode.Success;
 
         async Task Measure()

@@ -70,7 +70,8 @@ internal sealed class SearchView(IRenderer renderer, bool isTerminal) : ISearchV
         foreach (var same in others.GroupBy(one => one.Failure ?? "undecided").Where(_ => others.Count > 1))
         {
             var more = same.Count() > MaxListed ? $" and {same.Count() - MaxListed:N0} more" : "";
-            _tests.Row("seeds", $"{same.Key}: {string.Join(", ", same.Take(MaxListed).Select(one => one.Seed))}{more}");
+            var seeds = string.Join(", ", same.Take(MaxListed).Select(one => one.Seed));
+            _tests.Row("runs", $"{same.Key}: {(same.Count() == 1 ? "seed" : "seeds")} {seeds}{more}");
         }
 
         RowIf("strategies", verdicts[VerdictKind.Violated].Count() < 2 ? null : "failures: " + string.Join(

@@ -38,7 +38,7 @@ function rowOf({ title, lesson, agreesOn, survives, needs, trials }, runs) {
 
 /** @param {Table} table */
 const methodOf = ({ runs, seconds }) => [
-  `Each cell comes from ${runs} runs of the lab's own code in the simulator, made when this site was built. They are the first seeds in which `
+  `Each cell comes from ${runs} runs of the lab's own code in the simulator, made when this site was built. They are the first runs in which `
     + "the first node leads, no earlier message is under way, and the fault comes before the others have decided. A run asks for one decision. Raft and Multi-Paxos have "
     + "already elected their leader, Multi-Paxos's client has its session, and checksums stand in for PBFT's signatures.",
   "Messages are all that one node sends to another, from the request until the last node has decided. Heartbeats in that time count. "
@@ -47,7 +47,7 @@ const methodOf = ({ runs, seconds }) => [
   `Under a fault, the table shows the worst of the runs, and how often that came if not always. Nothing is repaired. A node waits if it has `
     + `not decided after ${seconds} simulated seconds. “Unsafe” means that a property of the protocol was violated.`,
   ...COLUMNS.map(fault => `${FAULTS[fault].label}: ${FAULTS[fault].method}`),
-  "“Survives” and “Nodes” are the theory's claims. One run can refute such a claim, but no number of runs proves it. "
+  "“Survives” and “Nodes” are what the theory predicts. One run can refute a prediction, but no number of runs proves it. "
     + "“Not run” means that the lab has no traitor for that protocol, or that a smaller cluster would test no bound.",
 ];
 

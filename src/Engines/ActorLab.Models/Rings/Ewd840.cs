@@ -64,7 +64,7 @@ public static class Ewd840
         m.ValidEnd(Detected);
         m.Sometimes("Detected", "Termination is detected.", Detected);
         m.Temporal(
-            "Quiescence", "Once all are inactive they remain so: a claim of SyncTerminationDetection, which this implements.",
+            "Quiescence", "Once all are inactive they remain so: a property of SyncTerminationDetection, which this implements.",
             new Formula.Always(m.Now("terminated", Terminated).Implies(
                 new Formula.Always(m.Now("terminated", Terminated)))));
         m.Covers("termination", Terminated, "Quiescence");
