@@ -32,7 +32,7 @@ internal sealed class FrameMaker(IReadOnlyList<NodeWatch> nodes, FaultPlans plan
         var akka = live.Source is AppFrame || (live.Source is RoleFrame && live.Stream.IsAkkaWanted) ? live.Inspector.Watch() : null;
         var frame = new Frame(
             now, [.. nodes.Select(node => node.Frame)], [.. faults.Cuts.Select(cut => cut.ToString())],
-            [.. faults.Links.Select(rule => new RuleFrame(rule.Id, rule.ToString()))])
+            [.. faults.Links.Select(RuleFrame.Of)])
         {
             Millis = now - _last > OperationLog.UnwatchedMicros ? 0 : (now - _last) / 1000,
             Flaps = flaps,

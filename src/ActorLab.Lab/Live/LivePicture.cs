@@ -141,19 +141,7 @@ internal sealed class LivePicture
             };
             var text = kind == TraceKind.Fault ? FaultWords.Of(fault.Action) : "";
             var place = _events.Add(at, kind, new Address(node, ""), text);
-            if (CutsAfter(fault.Action) is { } cuts)
-            {
-                _events.Cut(place, _cuts = cuts);
-            }
+            _cuts = _events.Inject(place, fault.Action).Cuts ?? _cuts;
         }
     }
-
-    /// <summary>Null if the action leaves the cuts as they are.</summary>
-    private static Set<Link>? CutsAfter(FaultAction action) => action switch
-    {
-        FaultAction.Cut cut => cut.Links,
-        FaultAction.Flap flap => flap.Links,
-        FaultAction.Heal => Set<Link>.Empty,
-        _ => null,
-    };
 }

@@ -40,17 +40,18 @@ internal sealed class LeaderWatch(Supervisor supervisor, NodeSurvey survey, Scen
     /// <param name="now">See <see cref="TraceRing.Now"/>.</param>
     internal static string Guess(string node, IReadOnlyList<DatedFault> struck, long now)
     {
-        var last = FaultRecord.Bands(struck, now - (long)Aftermath.TotalMicroseconds).MaxBy(band => band.To ?? long.MinValue);
-        var fault = last?.Text switch
+        var last = FaultRecord.InForceFrom(struck, now - (long)Aftermath.TotalMicroseconds)
+            .Where(dated => dated.Trouble is not null).MaxBy(dated => dated.EndedAt ?? long.MinValue);
+        var fault = last?.Action switch
         {
-            "cut" or "flapping" => "a partition",
-            "rules" or "rates" => "a fault of the links",
-            var other => $"a fault ({other})",
+            FaultAction.Cut or FaultAction.Flap => "a partition",
+            FaultAction.SetLinks or FaultAction.Messages => "a fault of the links",
+            _ => $"a fault ({last?.Trouble})",
         };
         return $"{node} was not heard in time; " + last switch
         {
             null => "there was no recent fault, so the machine may be busy",
-            { To: { } end } => $"{fault} ended {Math.Max(1, (int)TimeSpan.FromMicroseconds(now - end).TotalSeconds)} s ago",
+            { EndedAt: { } end } => $"{fault} ended {Math.Max(1, (int)TimeSpan.FromMicroseconds(now - end).TotalSeconds)} s ago",
             _ => $"{fault} is in force",
         };
     }

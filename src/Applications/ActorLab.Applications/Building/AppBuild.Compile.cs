@@ -9,9 +9,9 @@ public sealed partial record AppBuild
 {
     /// <summary>Builds a project of the lab's own, and remembers nothing of it.</summary>
     /// <returns>The path of its dll.</returns>
-    public static async Task<string> Once(string project, string shown, CancellationToken stopped)
+    public static async Task<string> Once(string project, CancellationToken stopped)
     {
-        var built = Compile(project, shown, description: null, compilesAll: false, compiler: null, _ => { }, stopped);
+        var built = Compile(project, shown: null, description: null, compilesAll: false, compiler: null, _ => { }, stopped);
         return (await built.ConfigureAwait(false)).Library;
     }
 
@@ -26,7 +26,7 @@ public sealed partial record AppBuild
     }
 
     /// <param name="file">The full path of a project or a single file.</param>
-    /// <param name="shown">How the user has named it.</param>
+    /// <param name="shown">How the user has named it; null for a project of the lab's own.</param>
     /// <param name="description">The text of a single file that is a description; otherwise null.</param>
     /// <param name="compilesAll">Whether projects that seem to be up to date are compiled too.</param>
     /// <param name="compiler">See <see cref="AppRequest.Compiler"/>.</param>
@@ -34,7 +34,7 @@ public sealed partial record AppBuild
     /// <param name="stopped">Ends the build.</param>
     /// <returns>The paths of its dll and of its <c>project.assets.json</c>.</returns>
     private static async Task<(string Library, string Assets)> Compile(
-        string file, string shown, string? description, bool compilesAll, string? compiler, Action<string> progress,
+        string file, string? shown, string? description, bool compilesAll, string? compiler, Action<string> progress,
         CancellationToken stopped)
     {
         // From its own folder, so that its global.json and Directory.Build.props are found even if the path has a symbolic link.
@@ -58,8 +58,9 @@ public sealed partial record AppBuild
         }
 
         var (exit, lines) = await Run(build, BuildLimit, took => progress($"building {shown}{took}"), stopped).ConfigureAwait(false);
+        var advice = shown is null ? "" : $" dotnet build {ShellWord.Of(shown)} shows all.";
         return exit != 0
-            ? throw new BadInput($"{shown} does not build: {FirstError(lines)}. dotnet build {ShellWord.Of(shown)} shows all.")
+            ? throw new BadInput($"{shown ?? "it"} does not build: {FirstError(lines)}.{advice}")
             : PropertyIn(lines, "TargetPath") is var library && library.EndsWith(".dll", StringComparison.Ordinal)
                 ? (library, PropertyIn(lines, "ProjectAssetsFile"))
             : throw new BadInput($"{shown} has several target frameworks: build it, and name the dll of one.");

@@ -109,7 +109,11 @@ public static class AppJudges
 
         var hasOperations = all.Application.Workloads.Any(one => one.Kind == WorkloadKind.Operation);
         return last.Find(one => one.Reply is string) is { } wrong
-                ? new(claim, Basis.Clients, VerdictKind.Violated, $"On {wrong.Client.Node}: {wrong.Reply}") { At = wrong.CompletedAt }
+                ? new(claim, Basis.Clients, VerdictKind.Violated, $"On {wrong.Client.Node}: {wrong.Reply}")
+                {
+                    At = wrong.CompletedAt,
+                    UserMessage = (string?)wrong.Reply,
+                }
             : last.Find(one => one.Outcome != Outcome.Ok) is { } silent
                 ? new(claim, Basis.Clients, VerdictKind.Undecided, $"The check did not finish on {silent.Client.Node}. {silent.Reason}")
             : last.Count == 0 || (hasOperations && all.OwnAcknowledged == 0)

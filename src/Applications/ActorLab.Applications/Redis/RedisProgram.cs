@@ -75,7 +75,7 @@ internal static class RedisProgram
         }
         catch (Exception e) when (e is BadInput or IOException or UnauthorizedAccessException)
         {
-            var why = e.Message.Split(". dotnet build")[0].TrimEnd('.');
+            var why = e.Message.TrimEnd('.');
             throw new CannotSimulate(
                 $"The private Redis needs the package {Garnet} {GarnetVersion} from your NuGet sources, and room in {folder}: {why}.");
         }
@@ -105,7 +105,7 @@ internal static class RedisProgram
                 await File.WriteAllTextAsync(Path.Combine(draft.FullName, name), text, stopped).ConfigureAwait(false);
             }
 
-            var built = await AppBuild.Once(Path.Combine(draft.FullName, $"{Name}.csproj"), "it", stopped).ConfigureAwait(false);
+            var built = await AppBuild.Once(Path.Combine(draft.FullName, $"{Name}.csproj"), stopped).ConfigureAwait(false);
             Directory.Move(Path.GetDirectoryName(built)!, folder);
         }
         catch (IOException) when (File.Exists(Path.Combine(folder, $"{Name}.dll")))

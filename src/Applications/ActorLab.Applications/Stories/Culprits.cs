@@ -16,7 +16,7 @@ internal static class Culprits
     /// <summary>All of a small storm, those that prove a wrong answer, and one that shows how the run has failed.</summary>
     /// <param name="result">A run that has ended.</param>
     /// <param name="time">When its faults ended.</param>
-    /// <param name="namedNumbers">The numbers in its verdict. An operation of the description's own is known by its number.</param>
+    /// <param name="namedNumbers">See <see cref="NumbersOf"/>. An operation of the description's own is known by its number.</param>
     public static List<HistoryOperation> Of(RunResult result, TimeSpan time, string[] namedNumbers)
     {
         var all = result.History.Operations;
@@ -33,6 +33,19 @@ internal static class Culprits
                 || (one.CompletedAt is { } end && end == result.Failure?.At && one.Command is not PlainCall { F: "check" })),
             .. example is null ? [] : Seq.Of(example),
         ];
+    }
+
+    /// <summary>The numbers in the user's message, and those that the proof's operations wrote. Single digits are everywhere.</summary>
+    public static string[] NumbersOf(RunFinding? failure)
+    {
+        var evidence = failure?.Evidence;
+        var written = evidence?.Verdict.Proof.TakeLast(MaxOfProof).Select(index => evidence.History.Operations[index].Command switch
+        {
+            PlainCall call => $"{call.Value}",
+            ObjectCommand.Write write => $"{write.Value}",
+            _ => "",
+        });
+        return [.. (written ?? failure?.UserMessage?.Split(' ', '.', ',') ?? []).Where(word => word.Length > 1 && word.All(char.IsDigit))];
     }
 
     /// <summary>Such as <c>add basket-1 7</c>.</summary>

@@ -34,7 +34,7 @@ internal sealed class RecordedStory
         _began = began;
         _time = (long)time.TotalMicroseconds;
         _isOfInstances = result.Failure?.Name is SingleInstanceJudge.Name or AkkaGaps.Name;
-        _namedNumbers = [.. (result.Failure?.Sentence ?? "").Split(' ', '.', ',').Where(word => word.Length > 1 && word.All(char.IsDigit))];
+        _namedNumbers = Culprits.NumbersOf(result.Failure);
         _culprits = Culprits.Of(result, time, _namedNumbers);
         _sequels = Sequels();
         Until = result.Failure?.At + (_isOfInstances ? AfterMicros : 0) ?? long.MaxValue;
@@ -145,7 +145,7 @@ internal sealed class RecordedStory
     private bool IsTold(RunEvent one) => one.IsInStory || IsSubject(one)
         || (one.At >= _began && (IsAboutCulprit(one) || IsServed(one) || HasNamedValue(one) || _sequels.Contains(one)));
 
-    /// <summary>A statement with a number that the verdict names is told even in a large storm. Single digits are everywhere.</summary>
+    /// <summary>A statement with a number that the failure is about is told even in a large storm.</summary>
     private bool HasNamedValue(RunEvent one) => one is { Where: SqlStory.Lane, IsOfService: true }
         && _namedNumbers.Any(number => $"{one.What}".Split('(', ')', ',', ' ').Contains(number));
 

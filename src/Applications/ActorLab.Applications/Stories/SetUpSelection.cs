@@ -10,7 +10,7 @@ namespace ActorLab.Applications;
 /// <param name="failure">What has broken.</param>
 internal sealed class SetUpSelection(TraceSelection trace, RunFinding failure)
 {
-    /// <summary>The numbers in the verdict, such as that of a missing order.</summary>
+    /// <summary>The numbers that the failure is about, such as that of a missing order.</summary>
     public required string[] NamedNumbers { get; init; }
 
     /// <summary>Whether any node has downed another.</summary>

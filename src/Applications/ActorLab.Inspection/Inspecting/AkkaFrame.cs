@@ -143,7 +143,8 @@ public enum AkkaTopic
 }
 
 /// <summary>A part of the explanation. It holds for the nodes of its side, or for all if the side is empty.</summary>
-public sealed record AkkaSentence(AkkaTopic Topic, string[] Side, string Text);
+/// <remarks>Its subject is the node with which its text begins, if there is one.</remarks>
+public sealed record AkkaSentence(AkkaTopic Topic, string[] Side, string Text, string? Subject = null);
 
 public enum AkkaEventKind
 {
@@ -174,6 +175,9 @@ public sealed record AkkaEvent(AkkaEventKind Kind, string Label, string Text)
 
     /// <summary>What Akka logged about it, if anything.</summary>
     public AkkaLogLine? Log { get; init; }
+
+    /// <summary>Whether the singleton that starts or stops is a shard coordinator.</summary>
+    public bool IsOfCoordinator { get; init; }
 }
 
 /// <summary>A line of Akka's log. Its level is <c>info</c>, <c>warn</c> or <c>error</c>.</summary>

@@ -57,5 +57,5 @@ internal sealed class ClusterSide(List<NodeSnapshot> nodes)
         .Where(member => member.Status is not ("Joining" or "WeaklyUp" or "Exiting") && (role is null || member.Roles.Contains(role)))
         .MinBy(member => member.UpNumber);
 
-    public AkkaSentence Says(AkkaTopic topic, string text) => new(topic, Names, text);
+    public AkkaSentence Says(AkkaTopic topic, string text, string? subject = null) => new(topic, Names, text, subject);
 }

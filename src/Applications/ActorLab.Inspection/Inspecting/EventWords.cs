@@ -108,18 +108,14 @@ internal sealed class EventWords(Chronicle chronicle)
     private void TellSingleton(Heard heard)
     {
         var (node, path) = (heard.Node, heard.Event.Subject);
-        var label = RegionOf(path) is null ? LastPartOf(path) : "coordinator";
+        var isCoordinator = RegionOf(path) is not null;
+        var subject = isCoordinator ? "coordinator" : LastPartOf(path);
         var name = Capitalized(SingletonName(path, heard.Event.Role));
-        if (heard.Event.Detail == "started")
-        {
-            var clue = new LogClue("started singleton actor", $"{path}/", node);
-            chronicle.Add(heard, new(AkkaEventKind.Singleton, $"{label} on {node}", $"{name} starts on {node}."), clue);
-        }
-        else
-        {
-            var clue = new LogClue("stopping singleton actor", $"{path}/", node);
-            chronicle.Add(heard, new(AkkaEventKind.Singleton, $"{label} stops", $"{name} stops on {node}."), clue);
-        }
+        var (label, text, logged) = heard.Event.Detail == "started"
+            ? ($"{subject} on {node}", $"{name} starts on {node}.", "started singleton actor")
+            : ($"{subject} stops", $"{name} stops on {node}.", "stopping singleton actor");
+        var words = new AkkaEvent(AkkaEventKind.Singleton, label, text) { IsOfCoordinator = isCoordinator };
+        chronicle.Add(heard, words, new LogClue(logged, $"{path}/", node));
     }
 
     private void NoteShard(Heard start)

@@ -36,13 +36,13 @@ internal static class FailureSentences
             else if (Silence(side, member, Array.Find(processes, process => process.Name == member.Node)) is { } silence)
             {
                 isUnsettled = true;
-                yield return side.Says(AkkaTopic.Detector, silence);
+                yield return silence;
             }
         }
 
         if (unreachable.Count > 0)
         {
-            yield return side.Says(AkkaTopic.Downing, $"{Suspicions(side, unreachable)} {Downing(side, isUnsettled)}");
+            yield return side.Says(AkkaTopic.Downing, $"{Suspicions(side, unreachable)} {Downing(side, isUnsettled)}", side.View.Node);
         }
         else if (side.View.Resolver is { IsResponsible: true, Case.Unreachable: var gone }
             && Array.TrueForAll(gone, node => side.Member(node)?.Status is "Down" or "Exiting"))
@@ -58,14 +58,14 @@ internal static class FailureSentences
                 if (sides.Exists(other => other.Nodes.Exists(peer => peer.Uid == refused.QuarantinedUid)))
                 {
                     var text = $"{node.Node} has quarantined {refused.Peer}, and refuses its messages until it restarts with a new UID.";
-                    yield return side.Says(AkkaTopic.Quarantine, text);
+                    yield return side.Says(AkkaTopic.Quarantine, text, node.Node);
                 }
             }
         }
     }
 
     /// <returns>Null if nothing is wrong with this member, which still counts as reachable.</returns>
-    private static string? Silence(ClusterSide side, GossipMember member, AkkaNode? process)
+    private static AkkaSentence? Silence(ClusterSide side, GossipMember member, AkkaNode? process)
     {
         foreach (var node in side.Nodes)
         {
@@ -77,18 +77,20 @@ internal static class FailureSentences
                     var level = phi < node.Settings.Threshold
                         ? string.Create(CultureInfo.InvariantCulture, $"is {phi:0.#}; at {node.Settings.Threshold}")
                         : string.Create(CultureInfo.InvariantCulture, $"has passed {node.Settings.Threshold}; unless one comes now,");
-                    return $"{node.Node} has had no heartbeat from {peer} for {Seconds(silentMillis)}. "
+                    var text = $"{node.Node} has had no heartbeat from {peer} for {Seconds(silentMillis)}. "
                         + $"Its level of suspicion, phi, {level} it marks {peer} as unreachable.";
+                    return side.Says(AkkaTopic.Detector, text, node.Node);
                 }
             }
         }
 
-        return process switch
+        if (process?.Life is not (NodeState.Down or NodeState.Paused))
         {
-            { Life: NodeState.Down } => $"{member.Node} has ended, but still counts as reachable until its heartbeats are missed.",
-            { Life: NodeState.Paused } => $"{member.Node} is paused, but still counts as reachable until its heartbeats are missed.",
-            _ => null,
-        };
+            return null;
+        }
+
+        var start = $"{member.Node} {(process.Life == NodeState.Down ? "has ended" : "is paused")}";
+        return side.Says(AkkaTopic.Detector, $"{start}, but still counts as reachable until its heartbeats are missed.", member.Node);
     }
 
     private static string Suspicions(ClusterSide side, List<string> unreachable)

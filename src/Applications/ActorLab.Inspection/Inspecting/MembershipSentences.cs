@@ -12,7 +12,8 @@ internal static class MembershipSentences
         if (side.IsDowned)
         {
             string[] downed = [.. side.Names.Where(node => side.Member(node)?.Status == "Down")];
-            yield return side.Says(AkkaTopic.Membership, $"{Listed(downed, "is", "are")} Down, and will shut down.");
+            var text = $"{Listed(downed, "is", "are")} Down, and will shut down.";
+            yield return side.Says(AkkaTopic.Membership, text, downed.FirstOrDefault());
             yield break;
         }
 
@@ -20,7 +21,7 @@ internal static class MembershipSentences
         {
             var text = $"{Listed(stopping, "is", "are")} shutting down, but still Up: a coordinated shutdown leaves the cluster only after "
                 + "its earlier phases, such as the hand-over of shards.";
-            yield return side.Says(AkkaTopic.Membership, text);
+            yield return side.Says(AkkaTopic.Membership, text, stopping[0]);
         }
 
         if (Array.FindAll(side.Gossip.Members, member => member.Status != "Up") is { Length: > 0 } changing)
@@ -45,16 +46,18 @@ internal static class MembershipSentences
         if (process.IsStale)
         {
             var state = process.Life == NodeState.Paused ? "is paused" : "does not answer the lab";
-            return new AkkaSentence(AkkaTopic.Outside, [name], $"{name} {state}, so its own view is unknown.");
+            return new AkkaSentence(AkkaTopic.Outside, [name], $"{name} {state}, so its own view is unknown.", name);
         }
 
         return process.View switch
         {
-            null when process.Life == NodeState.Starting => new(AkkaTopic.Membership, [name], $"{name} is starting."),
+            null when process.Life == NodeState.Starting => new(AkkaTopic.Membership, [name], $"{name} is starting.", name),
             null when process.Life == NodeState.Running =>
                 new(AkkaTopic.Membership, [name], $"The first report of {name} has not arrived yet."),
-            { HasEnded: true } => new(AkkaTopic.Outside, [name], $"{name} has shut down its part of the cluster. It must restart to join."),
-            { Gossip.Members: [] } node => OfOldIncarnation(node, sides) ?? new(AkkaTopic.Membership, [name], WhyNotJoined(node, sides)),
+            { HasEnded: true } =>
+                new(AkkaTopic.Outside, [name], $"{name} has shut down its part of the cluster. It must restart to join.", name),
+            { Gossip.Members: [] } node =>
+                OfOldIncarnation(node, sides) ?? new(AkkaTopic.Membership, [name], WhyNotJoined(node, sides), name),
             _ => null,
         };
     }
@@ -65,13 +68,14 @@ internal static class MembershipSentences
         var isJoining = status is "Joining" or "WeaklyUp";
         if (isJoining && Shortage(side) is { } shortage)
         {
-            return side.Says(AkkaTopic.BlockedJoin, $"{start}. Nobody becomes Up until {shortage}.");
+            return side.Says(AkkaTopic.BlockedJoin, $"{start}. Nobody becomes Up until {shortage}.", nodes[0]);
         }
 
         var goal = isJoining ? "moved to Up" : status == "Leaving" ? "moved to Exiting" : "removed";
         if (side.Unreachable.Length > 0)
         {
-            return side.Says(isJoining ? AkkaTopic.BlockedJoin : AkkaTopic.Membership, $"{start}, and cannot be {goal} {Until(side)}.");
+            var topic = isJoining ? AkkaTopic.BlockedJoin : AkkaTopic.Membership;
+            return side.Says(topic, $"{start}, and cannot be {goal} {Until(side)}.", nodes[0]);
         }
 
         var when = status switch
@@ -81,7 +85,7 @@ internal static class MembershipSentences
             _ when side.Gossip.Blockers.Length > 0 => $"once gossip converges: {Unseen(side)}",
             _ => $"by the leader {side.Gossip.Leader}",
         };
-        return side.Says(AkkaTopic.Membership, $"{start}, and will be {goal} {when}.");
+        return side.Says(AkkaTopic.Membership, $"{start}, and will be {goal} {when}.", nodes[0]);
     }
 
     private static string? Shortage(ClusterSide side)
@@ -109,9 +113,10 @@ internal static class MembershipSentences
         }
 
         string[] others = [.. cluster.Unreachable.Where(other => other != name)];
-        return new AkkaSentence(AkkaTopic.BlockedJoin, [name], others.Length > 0
+        var text = others.Length > 0
             ? $"{name} cannot join {Until(others)}. The old incarnation of {name} must be removed first, and that needs convergence."
-            : $"{name} has restarted, and cannot join until its old incarnation is removed. That one is {cluster.Member(name)!.Status}.");
+            : $"{name} has restarted, and cannot join until its old incarnation is removed. That one is {cluster.Member(name)!.Status}.";
+        return new AkkaSentence(AkkaTopic.BlockedJoin, [name], text, name);
     }
 
     private static string WhyNotJoined(NodeSnapshot node, List<ClusterSide> sides)

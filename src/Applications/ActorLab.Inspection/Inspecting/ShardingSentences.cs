@@ -19,7 +19,8 @@ internal static class ShardingSentences
             {
                 if (region.Coordinator is null)
                 {
-                    yield return side.Says(AkkaTopic.Sharding, Unregistered(side, region));
+                    var first = Peers(side, region).First(peer => peer.Region.Coordinator is null).Node;
+                    yield return side.Says(AkkaTopic.Sharding, Unregistered(side, region), first);
                 }
                 else if (region.Buffered > 0)
                 {
@@ -37,9 +38,9 @@ internal static class ShardingSentences
                     yield return side.Says(AkkaTopic.Sharding, text);
                 }
 
-                if (Imbalance(node.Gossip, coordinator) is { } imbalance)
+                if (Imbalance(side, node.Gossip, coordinator) is { } imbalance)
                 {
-                    yield return side.Says(AkkaTopic.Balance, imbalance);
+                    yield return imbalance;
                 }
             }
         }
@@ -137,7 +138,7 @@ internal static class ShardingSentences
     }
 
     /// <returns>Null if the shards are spread evenly enough, or if the allocation strategy is not one of Akka's two.</returns>
-    private static string? Imbalance(GossipView gossip, CoordinatorView coordinator)
+    private static AkkaSentence? Imbalance(ClusterSide side, GossipView gossip, CoordinatorView coordinator)
     {
         if (coordinator is { Allocations: [] } or { RebalanceThreshold: null, RebalanceLimit: null })
         {
@@ -164,6 +165,7 @@ internal static class ShardingSentences
             _ => $"A rebalance moves at most {Counted(coordinator.RebalanceThreshold ?? coordinator.RebalanceLimit!.Value, "shard")} "
                 + "in each rebalance-interval.",
         };
-        return $"{most.Node} has {Counted(most.Shards, "shard")} of {coordinator.Region}, and {fewest.Node} has {fewest.Shards}. {pace}";
+        var text = $"{most.Node} has {Counted(most.Shards, "shard")} of {coordinator.Region}, and {fewest.Node} has {fewest.Shards}.";
+        return side.Says(AkkaTopic.Balance, $"{text} {pace}", most.Node);
     }
 }

@@ -53,7 +53,7 @@ public static class ClusterFrames
         };
         return new Frame(
             now.Time, Array.ConvertAll(now.Akka.Nodes, node => new NodeFrame(node.Name, node.Life)),
-            [.. now.Faults.Cuts.Select(link => $"{link}")], [.. now.Faults.Links.Select(rule => new RuleFrame(rule.Id, $"{rule}"))])
+            [.. now.Faults.Cuts.Select(link => $"{link}")], [.. now.Faults.Links.Select(RuleFrame.Of)])
         {
             IsApplication = true,
             Bands = now.Bands,

@@ -68,7 +68,7 @@ internal sealed class ClusterCamera(Reel reel, ClusterRun run, Seq<string> first
         AkkaEventKind.Leader => "leader",
         AkkaEventKind.Decision => "resolver",
         AkkaEventKind.Quarantine => "quarantine",
-        AkkaEventKind.Singleton => told.Label.StartsWith("coordinator", StringComparison.Ordinal) ? "coordinator" : "singleton",
+        AkkaEventKind.Singleton => told.IsOfCoordinator ? "coordinator" : "singleton",
         AkkaEventKind.Shards => "shards",
         AkkaEventKind.Restart => "restarts",
         _ => "errors",

@@ -86,7 +86,7 @@ public sealed class ClusterLessonHost : BrowserLessonHost
         if (hasActed)
         {
             _camera.Forget();
-            _camera.Shoot($"Command: {line}");
+            _camera.Shoot(Commands.CaptionOf(line));
         }
 
         while (reply.IsWaiting)

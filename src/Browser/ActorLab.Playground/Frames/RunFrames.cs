@@ -23,7 +23,7 @@ internal sealed class RunFrames(Run run, Outcomes? outcomes = null)
         return new Frame(
             scene.Time, [.. run.Subject.Nodes.Select(node => new NodeFrame(node.Name, LifeOf(node, scene)))],
             scene.Cuts.IsEmpty ? [] : [.. scene.Cuts.Select(link => link.ToString())],
-            scene.Rules.IsEmpty ? [] : [.. scene.Rules.Select(rule => new RuleFrame(rule.Id, $"{rule}"))])
+            scene.Rules.IsEmpty ? [] : [.. scene.Rules.Select(RuleFrame.Of)])
         {
             Scenarios = [_scenes.Now(drawsFigures, outcomes?.Now())],
             Events = _events.UpTo(run.Branch[^1]),
@@ -94,12 +94,7 @@ internal sealed class RunFrames(Run run, Outcomes? outcomes = null)
         };
         var about = step.Input is Input.Deliver letter ? $"{letter.Sender} {step.Where} {Canonical.Text(letter.Message)}" : step.Text;
         var turn = SceneFrames.Bounded(StepWords.Of(subject, step));
-        var prompt = step.Input switch
-        {
-            Input.Expire expire => $"Fire “{expire.Timer.Name}”",
-            _ when turn.IsAsked => turn.What.Split(": ", 2)[^1],
-            _ => null,
-        };
+        var prompt = step.Input is Input.Expire expire ? $"Fire “{expire.Timer.Name}”" : turn.Request;
         return new OfferFrame(move, kind, about, turn) { Prompt = prompt };
     }
 }

@@ -76,7 +76,7 @@ public sealed class SimulatedConsole
     private Reply Start(string line)
     {
         _run.Obey(line, _run.Now.Scene.Time);
-        Camera.Shoot($"Command: {line}");
+        Camera.Shoot(Commands.CaptionOf(line));
         var scene = _run.Now.Scene;
         return scene.Waiting.Concat(scene.Answered).First(reply => reply.Id == scene.ReplyId);
     }

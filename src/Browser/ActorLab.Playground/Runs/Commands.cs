@@ -53,6 +53,17 @@ public static class Commands
         return words is ["pbm", .. var rest] ? rest : words;
     }
 
+    /// <summary>What the stage says when a command runs, such as "n1 crashes" for <c>node kill n1</c>.</summary>
+    public static string CaptionOf(string line) => line.Split(' ') switch
+    {
+        ["node", "kill", [not '-', ..] node] => $"{node} crashes",
+        ["node", "start", [not '-', ..] node] => $"{node} starts again",
+        ["node", "pause", [not '-', ..] node] => $"{node} is paused",
+        ["node", "resume", [not '-', ..] node] => $"{node} resumes",
+        [_, "wait", [.. var seconds, 's']] when seconds.All(char.IsAsciiDigit) => $"{seconds} s later",
+        _ => $"Command: {line}",
+    };
+
     /// <summary>Why the page lacks a command of the cluster, as the rest of a sentence; null for other words.</summary>
     public static string? WhyAbsent(string palette, string command) => (palette, command) switch
     {

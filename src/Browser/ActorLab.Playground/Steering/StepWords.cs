@@ -32,7 +32,7 @@ internal static class StepWords
             (StepKind.Duplicate, Input.Deliver letter) => Plain($"{step.Where}", $"{NameOf(letter, step.Where)} is repeated"),
             (StepKind.Lost, Input.Deliver letter) => Plain($"{step.Where}", $"{NameOf(letter, step.Where)} finds its node down"),
             (StepKind.Deliver, Input.Deliver letter) when letter.Sender == step.Where && step is { Error: null, Torn: null } =>
-                Plain($"{step.Where}", $"{step.Where} gets its own {MessageNames.Of(letter.Message)}") with { IsOwnMessage = true },
+                ToldTurn.Of(step.Where, $" gets its own {MessageNames.Of(letter.Message)}") with { IsOwnMessage = true },
             (StepKind.Tick, _) => Plain("", step.Text),
             (StepKind.Restart, _) => Plain($"{step.Where}", step.Text) with { Why = string.Join("; ", TornBoots(step)) },
             _ => Plain($"{step.Where}", step.Text) with { Why = step.Error ?? step.Torn ?? "" },

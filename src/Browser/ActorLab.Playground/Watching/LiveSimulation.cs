@@ -151,9 +151,10 @@ internal sealed class LiveSimulation
             faults.Add(after.Cuts.IsEmpty ? "All links heal" : $"{Counted.Of(after.Cuts.Count, "link")} cut");
         }
 
+        var headline = command is null ? null : Commands.CaptionOf(command);
         return
         [
-            .. faults.Select(fault => new ToldTurn("", fault, "", "", null) { IsAsked = true }),
+            .. faults.Select(fault => new ToldTurn("", fault, "", "", null) { IsAsked = true, Headline = headline }),
             .. turns.Select(turn => subject.Tell(turn.AsHappening())).OfType<ToldTurn>(),
         ];
     }

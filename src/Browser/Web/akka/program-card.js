@@ -67,6 +67,6 @@ function labelOf({ kind, name, behaviour, event, fields = [], folded, mailbox, s
 export function drawProgramActor(element, actor, isOpen) {
   const { kind, hasStopped, isAside, event } = actor;
   element.className = ["actor", `of-${kind}`, SHAPES[kind], paintOf(actor), hasStopped ? "down" : "running", isAside && "aside",
-    isOpen && "open", event && `has-${event.text.split(/\s/)[0]}`].filter(Boolean).join(" ");
+    isOpen && "open", event && `has-${event.text}`].filter(Boolean).join(" ");
   update(element, { ...actor, isAside: false }, () => [fill(bodyOf(actor), { "data-part": actor.name }), labelOf(actor)]);
 }

@@ -60,7 +60,7 @@ export class LabUsers extends HTMLElement {
     if (!this.#lab.scenario || (isOn && !this.#rate.reportValidity())) return;
     const { name: scenario, load, traits } = this.#lab.scenario;
     const delay = traits?.loadDelay;
-    const rule = frame?.rules.find(({ text }) => text.includes(scenario) && new RegExp(`delay.* ${delay} ?ms`).test(text));
+    const rule = frame?.rules.find(known => known.scenario === scenario && known.delayMillis === delay);
     if (delay && isOn && !load && !rule) await commands.run("link", "delay", { by: `${delay}ms`, scenario });
     if (delay && !isOn && rule) await commands.run("link", "clear", { id: rule.id });
     commands.run("live", "load", { scenario, rate: isOn ? this.#rate.value : 0 });

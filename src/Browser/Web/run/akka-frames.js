@@ -8,5 +8,4 @@ export const isStandalone = akka => Boolean(akka?.program) && Boolean(akka?.node
 export const isStarved = ({ akka }, node) => akka?.starved?.includes(node) ?? false;
 
 /** @param {import("./frames.js").AkkaSentence} sentence One that begins with a node of its side needs no more. */
-export const viewpointOf = ({ side, text }) => side.length > 0 && !side.includes(text.replace(/^On /, "").split(/[ ,]/)[0])
-  && make("b", {}, `For ${side.join(", ")}: `);
+export const viewpointOf = ({ side, subject = "" }) => side.length > 0 && !side.includes(subject) && make("b", {}, `For ${side.join(", ")}: `);

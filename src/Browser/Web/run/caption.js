@@ -9,18 +9,12 @@ import { isStandalone, viewpointOf } from "./akka-frames.js";
 const MAX_LETTERS = 150;
 /** Such as "(5.2, 5.4)", "(rule 2)" or "(phase 1b)". */
 const SECTIONS = / \((\d\.\d[\d., ]*|(rule|phase) \w+)\)/g;
-/** @type {Record<string, string>} */
-const FATES = { kill: "crashes", start: "starts again", pause: "is paused", resume: "resumes" };
 
 /** @param {import("./backend.js").Turn} turn */
 const isEvent = ({ role, why, highlight, isLocal, isAsked, answers }) => Boolean(highlight) || isAsked || answers || !role || (why !== "" && !isLocal);
 
-/** @param {string} what Such as "n1/acceptor gets Prepare from n2", which becomes "Acceptor n1 gets Prepare from n2". */
-export const withRoleFirst = what => what.replace(/^(\w+)\/(\w)([\w-]*)/, (_, node, initial, rest) => `${initial.toUpperCase()}${rest} ${node}`);
-
-/** @param {string} what Such as "Command: node kill n1", which becomes "n1 crashes". */
-export const withFateInWords = what => what.replace(/^Command: node (kill|start|pause|resume) (\w+)$/, (_, verb, node) => `${node} ${FATES[verb]}`)
-  .replace(/^Command: \w+ wait (\d+)s$/, "$1 s later");
+/** @param {import("./backend.js").Turn} turn A role gets its capital here, because a lesson may rename it first. */
+export const headlineOf = ({ role, headline, what }) => role && headline ? headline[0].toUpperCase() + headline.slice(1) : headline ?? what;
 
 /** @param {string} text Gives as many of its sentences as a caption has room for, and at least one. */
 function beginningOf(text) {
@@ -60,7 +54,7 @@ export class RunCaption extends HTMLElement {
       /** @param {string} text */
       const readable = text => withInks(spelledOut(isOfLesson ? text.replace(SECTIONS, "") : text, numberName), inks);
       update(this, [turn, ...inks], () => turn && make("p", {},
-        make("span", { class: turn.why && "cause" }, readable(withFateInWords(withRoleFirst(turn.what))), turn.why && " → "), readable(turn.why)));
+        make("span", { class: turn.why && "cause" }, readable(headlineOf(turn)), turn.why && " → "), readable(turn.why)));
     });
   }
 }

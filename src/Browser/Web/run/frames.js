@@ -6,7 +6,7 @@
  *   isProgram: boolean, akka?: AkkaFrame, play?: PlayFrame, about?: AboutFrame, trouble?: string, reply?: ReplyFrame}} Frame
  * @typedef {{path: string, type: string, disk: FieldFrame[], memory: FieldFrame[], source?: string}} ActorDetails
  * @typedef {{name: string, life: "starting" | "running" | "silent" | "paused" | "down", pid?: number, machine?: string}} NodeFrame
- * @typedef {{id: string, text: string}} RuleFrame
+ * @typedef {{id: string, text: string, scenario?: string, delayMillis?: number}} RuleFrame
  * @typedef {{name: string, parameters: Record<string, number>, summary: string, legend: string, hasLeaders: boolean, parts: PartFrame[],
  *   verdicts?: VerdictFrame[], suggestedRate?: number, load?: LoadStatus, operations: LoggedOperation[], periods: PeriodFrame[],
  *   traits?: ScenarioTraits, figures?: import("../figure/pen.js").Figure[], stage?: StageFrame, time?: TimeFrame}} ScenarioFrame
@@ -53,8 +53,8 @@
  *   isLost?: boolean, waitsForDisk: boolean, commands?: string[]}} FlightFrame
  * @typedef {{role: string, name: string, due: number, length: number}} TimerFrame
  * @typedef {{number: number, at: number, turn: ToldTurn, label?: string}} StepFrame
- * @typedef {{role: string, what: string, why: string, sends: string, highlight?: Highlight, isAsked: boolean, answers: boolean,
- *   isLocal: boolean, isOwnMessage: boolean, kinds: string[]}} ToldTurn
+ * @typedef {{role: string, what: string, why: string, sends: string, highlight?: Highlight, headline?: string, request?: string,
+ *   isAsked: boolean, answers: boolean, isLocal: boolean, isOwnMessage: boolean, kinds: string[]}} ToldTurn
  * @typedef {{name: string, description: string, example?: string, parameters: ParameterFrame[]}} CommandFrame
  * @typedef {{text: string, group?: number, isPending: boolean, detail?: string, place?: TreePlace, label?: string}} StateCell
  * @typedef {{text: string, ink: string, isHollow: boolean}} FaceFrame
@@ -78,10 +78,10 @@
  *   buffered: number, role?: string, next?: string, offer?: HandOverOffer, missingSince?: number, lastGapMillis?: number}} SingletonFrame
  * @typedef
  *   {{topic: "splitBrain" | "blockedJoin" | "downing" | "detector" | "membership" | "singleton" | "sharding" | "gossip" | "quarantine" | "calm" | "impairment" | "outside" | "balance",
- *   side: string[], text: string}} AkkaSentence
+ *   side: string[], text: string, subject?: string}} AkkaSentence
  * @typedef
  *   {{kind: "member" | "unreachable" | "reachable" | "leader" | "decision" | "quarantine" | "singleton" | "shards" | "restart" | "error",
- *   label: string, text: string, number: number, at: number, seenBy: string[], log?: AkkaLogLine}} AkkaEvent
+ *   label: string, text: string, number: number, at: number, seenBy: string[], log?: AkkaLogLine, isOfCoordinator: boolean}} AkkaEvent
  * @typedef {{at: number, node: string, level: string, text: string}} AkkaLogLine
  * @typedef {{at: number, node: string, region: string, shard: string, entity: string, kind: string, lastEvent?: number}} EntityStep
  * @typedef {{actors: ShownActor[], hops: ShownHop[], troubles: RecordLine[], caption?: string, isStep: boolean, moves: MessageMove[],

@@ -1,7 +1,7 @@
 // How a reader makes moves towards a lesson's goal: with its buttons, and on the stage itself. Each move is a command.
 import { closingButton, openMenu } from "../base/dialogs.js";
 import { button, make, put } from "../base/dom.js";
-import { withRoleFirst } from "./caption.js";
+import { headlineOf } from "./caption.js";
 import { pointAt } from "./spotlight.js";
 import { outcomeOf } from "./steps.js";
 
@@ -72,7 +72,7 @@ export class GoalControls {
     put(this.element, goal && [
       goal.buttons.map(({ label, line }) => named(label, line)),
       this.#offers.filter(offer => isModel || this.#isOffStage(offer))
-        .map(({ move, turn }) => button(withRoleFirst(turn.what), () => this.#backend.move?.(lineOf(move)), { "data-move": move })),
+        .map(({ move, turn }) => button(headlineOf(turn), () => this.#backend.move?.(lineOf(move)), { "data-move": move })),
       !lesson?.isStepped && named("Let time pass", WAIT),
     ]);
     pointAt([]);
@@ -123,11 +123,11 @@ export class GoalControls {
     const offers = this.#offers.filter(({ flight, turn }) => flight === undefined && turn.role.split("/")[0] === node);
     const isOneOfSeveral = (/** @type {Offer} */ offer) => offers.some(other => other !== offer && other.about === offer.about);
     openMenu(card, node, "", offers.length === 0 && make("p", {}, "There is nothing to do here for now."), make("div", { class: "fates" },
-      offers.map(offer => this.#entry(offer, isOneOfSeveral(offer) ? this.#wayOf(offer) : withRoleFirst(offer.turn.what)))));
+      offers.map(offer => this.#entry(offer, isOneOfSeveral(offer) ? this.#wayOf(offer) : headlineOf(offer.turn)))));
   }
 
   /** @param {Offer} offer One of several ways in which a step can go. */
   #wayOf({ turn }) {
-    return [withRoleFirst(turn.what), outcomeOf(turn)];
+    return [headlineOf(turn), outcomeOf(turn)];
   }
 }

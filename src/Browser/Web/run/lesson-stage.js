@@ -2,7 +2,7 @@
 import { button, make, put, say, update } from "../base/dom.js";
 import { seconds } from "../base/words.js";
 import { viewWithAkka } from "./akka-view.js";
-import { RunCaption, withFateInWords } from "./caption.js";
+import { RunCaption } from "./caption.js";
 import { GoalControls } from "./goal-controls.js";
 import { dressingFor } from "./lesson-dressing.js";
 import { ShotBackend } from "./shots.js";
@@ -15,7 +15,7 @@ import { outcomeOf } from "./steps.js";
 /** @param {Shot} shot Gives nothing where the usual caption of a run is right. */
 function noteOf({ note, frame: { akka } }) {
   const event = akka?.events[0];
-  if (note !== undefined) return withFateInWords(note);
+  if (note !== undefined) return note;
   if (akka && !akka.actors) return event ? [make("span", { class: "dim" }, `At ${seconds(event.at)}: `), event.text] : "";
 }
 

@@ -95,11 +95,7 @@ public static partial class ProgramPicture
             _ => (TraceKind.Fault, new NodeId("")),
         };
         var place = events.Add(at, kind, new Address(node, ""), kind == TraceKind.Fault ? FaultWords.Of(fault) : "");
-        if (fault switch { FaultAction.Cut cut => cut.Links, FaultAction.Flap flap => flap.Links, _ => [] } is var cuts
-            && (!cuts.IsEmpty || fault is FaultAction.Heal))
-        {
-            events.Cut(place, cuts);
-        }
+        events.Inject(place, fault);
     }
 
     [GeneratedRegex("""(?<=\{)\s*"type"\s*:\s*"[^"]*"\s*,?\s*|,\s*"type"\s*:\s*"[^"]*"(?=[^{}]*\}$)""")]

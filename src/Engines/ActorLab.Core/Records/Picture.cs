@@ -75,6 +75,23 @@ public sealed record PictureEvent(TraceEvent Trace)
 
     /// <summary>At a fault, the links that carry nothing from here on; null where none changed.</summary>
     public Set<Link>? Cuts { get; init; }
+
+    /// <summary>Whether those links are cut and healed by turns.</summary>
+    public bool Flaps { get; init; }
+
+    /// <summary>Whether it is a fault whose effect on each node is an event of its own, so that it is not drawn again.</summary>
+    public bool IsShownOnNodes { get; init; }
+
+    /// <summary>The same event, with all that a picture shows of its fault.</summary>
+    public PictureEvent With(FaultAction fault) => fault switch
+    {
+        FaultAction.Cut cut => this with { Cuts = cut.Links },
+        FaultAction.Flap flap => this with { Cuts = flap.Links, Flaps = true },
+        FaultAction.Heal => this with { Cuts = Set<Link>.Empty },
+        FaultAction.Crash or FaultAction.Restart or FaultAction.RestartAll or FaultAction.PowerCut or FaultAction.Pause
+            or FaultAction.Resume => this with { IsShownOnNodes = Trace.Kind == TraceKind.Fault },
+        _ => this,
+    };
 }
 
 /// <summary>A broken claim, with what made it false.</summary>

@@ -90,8 +90,8 @@ public sealed class PictureBuilder
     /// <summary>Marks a sending as one without effect.</summary>
     public void Ignore(int sending) => _events[sending] = _events[sending] with { HasNoEffect = true };
 
-    /// <summary>From this event on these links carry nothing.</summary>
-    public void Cut(int place, Set<Link> links) => _events[place] = _events[place] with { Cuts = links };
+    /// <summary>Says which fault an event stands for.</summary>
+    public PictureEvent Inject(int place, FaultAction fault) => _events[place] = _events[place].With(fault);
 
     public Seq<PictureEvent> Events() => _events.ToSeq();
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ActorLab.Core;
 
 /// <summary>The kinds of events in a trace.</summary>
@@ -50,4 +52,8 @@ public sealed record TraceEvent(
     /// The clock values of the event's turn; null if the host does not track them, or the event is not part of a role's turn.
     /// </summary>
     public EventClock? Clock { get; init; }
+
+    /// <summary>The fault that the simulator has injected; null for any other event. A stored trace has only its text.</summary>
+    [JsonIgnore]
+    public FaultAction? Fault { get; init; }
 }

@@ -72,7 +72,11 @@ public static class NodeStates
 
 public sealed record NodeFrame(string Name, NodeState Life, int? Pid = null, string? Machine = null);
 
-public sealed record RuleFrame(string Id, string Text);
+/// <summary>A link rule. It has a scenario if it acts on only one, and milliseconds if it delays messages.</summary>
+public sealed record RuleFrame(string Id, string Text, string? Scenario = null, double? DelayMillis = null)
+{
+    public static RuleFrame Of(LinkRule rule) => new(rule.Id, $"{rule}", rule.Scenario, (rule as LinkRule.Delay)?.By.TotalMilliseconds);
+}
 
 /// <summary>A time during which a fault was in force; it has no end while it still is.</summary>
 public sealed record FaultBand(long From, long? To, string Text)

@@ -8,6 +8,12 @@ namespace ActorLab.Core;
 /// <param name="Highlight">Its mark in pictures.</param>
 public sealed record ToldTurn(string Role, string What, string Why, string Sends, Highlight? Highlight)
 {
+    /// <summary><see cref="What"/> for a caption, such as <c>server n2 gets RequestVote from n1</c>; null if it is the same.</summary>
+    public string? Headline { get; init; }
+
+    /// <summary>The user's operation that started it, in words; null if none did.</summary>
+    public string? Request { get; init; }
+
     /// <summary>A user's operation started it.</summary>
     public bool IsAsked { get; init; }
 
@@ -22,4 +28,9 @@ public sealed record ToldTurn(string Role, string What, string Why, string Sends
 
     /// <summary>The kinds of messages that it sent.</summary>
     public IReadOnlyList<string> Kinds { get; init; } = [];
+
+    /// <param name="role">The subject of the sentence.</param>
+    /// <param name="predicate">All that follows the subject, including the space.</param>
+    public static ToldTurn Of(Address role, string predicate) =>
+        new($"{role}", $"{role}{predicate}", "", "", null) { Headline = $"{role.Role} {role.Node}{predicate}" };
 }

@@ -25,8 +25,12 @@ public sealed class TurnWords(Scenario scenario, LiveForm form)
         return turn.Input is Input.Deliver deliver && deliver.Sender == turn.Where && deliver.Message is not IWork
             && highlight is null && sends == "" && !turn.Effects.OfType<Effect.Report>().Any()
             ? null
-            : new ToldTurn(turn.Where.ToString(), Short(WhatOf(turn)), Short(reason ?? ChangesOf(turn)), Short(sends), highlight)
+            : ToldTurn.Of(turn.Where, Short(PredicateOf(turn))) with
             {
+                Why = Short(reason ?? ChangesOf(turn)),
+                Sends = Short(sends),
+                Highlight = highlight,
+                Request = RequestOf(turn),
                 IsAsked = IsAsked(turn),
                 Answers = turn.Effects.Any(effect => effect is Effect.Report { Event: HistoryEvent.Completed }),
                 IsLocal = turn.Input is Input.Deliver local && local.Sender.Node == turn.Where.Node && local.Message is not IWork
@@ -79,15 +83,17 @@ public sealed class TurnWords(Scenario scenario, LiveForm form)
 
     private static string Short(string text) => SafeText.Shorten(text, MaxText);
 
-    private string WhatOf(Happening turn) => turn.Input switch
+    private string? RequestOf(Happening turn) =>
+        turn.Input is Input.Deliver { Message: var message } && IsAsked(turn) ? Described((message as Invoke)?.Command ?? message) : null;
+
+    private string PredicateOf(Happening turn) => turn.Input switch
     {
-        Input.Expire expire => $"{turn.Where}'s {expire.Timer.Name} timer expires",
-        Input.Deliver { Message: var message } when IsAsked(turn) =>
-            $"{turn.Where} is asked: {Described((message as Invoke)?.Command ?? message)}",
-        Input.Deliver { Message: IWork work } => $"{turn.Where} finishes {work.Name}",
-        Input.Deliver own when own.Sender == turn.Where => $"{turn.Where} gets its own {MessageName(own.Message)}",
-        Input.Deliver deliver => $"{turn.Where} gets {MessageName(deliver.Message)} from {NameOf(deliver.Sender, turn.Where)}",
-        _ => $"{turn.Where} starts from its disk",
+        Input.Expire expire => $"'s {expire.Timer.Name} timer expires",
+        _ when IsAsked(turn) => $" is asked: {RequestOf(turn)}",
+        Input.Deliver { Message: IWork work } => $" finishes {work.Name}",
+        Input.Deliver own when own.Sender == turn.Where => $" gets its own {MessageName(own.Message)}",
+        Input.Deliver deliver => $" gets {MessageName(deliver.Message)} from {NameOf(deliver.Sender, turn.Where)}",
+        _ => " starts from its disk",
     };
 
     private string? ReasonOf(Happening turn)

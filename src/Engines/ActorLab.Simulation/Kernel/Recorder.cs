@@ -63,8 +63,10 @@ internal sealed class Recorder(bool keep, bool hashes = true)
         _used += EventBytes;
         if (keep)
         {
-            _events.Add(new TraceEvent(
-                Count, at, kind, where.Address, peer?.Address, message, cause, record.Text ?? "", record.State));
+            _events.Add(new TraceEvent(Count, at, kind, where.Address, peer?.Address, message, cause, record.Text ?? "", record.State)
+            {
+                Fault = record.Fault,
+            });
         }
 
         return Count++;
@@ -133,4 +135,4 @@ internal sealed class Recorder(bool keep, bool hashes = true)
 public sealed record Place(int Number, Address Address);
 
 /// <summary>The part of an event that only people and replays read.</summary>
-internal readonly record struct EventRecord(string? Text, UInt128 State = default);
+internal readonly record struct EventRecord(string? Text, UInt128 State = default, FaultAction? Fault = null);

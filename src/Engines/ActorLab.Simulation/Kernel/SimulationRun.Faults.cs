@@ -84,7 +84,7 @@ public sealed partial class SimulationRun
 
         _recorder.Add(
             _timeline.Now, TraceKind.Fault, _places.All, detail: (ulong)_network.Links.All.Count,
-            record: new EventRecord(_recorder.IsKeeping ? action.ToString() : null));
+            record: new EventRecord(_recorder.IsKeeping ? action.ToString() : null, Fault: action));
         return action;
     }
 

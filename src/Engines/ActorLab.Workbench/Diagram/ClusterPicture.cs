@@ -39,9 +39,9 @@ public static class ClusterPicture
             var one = known[place].Event.Trace;
             var cause = causes[place] < 0 || places[causes[place]] >= events.Count ? -1 : places[causes[place]];
             var added = events.Add(one.At - start, one.Kind, one.Where, one.Text, one.Peer, one.Message, cause);
-            if (one.Kind == TraceKind.Fault && CutsOf(one.Text) is { } cuts)
+            if (one.Kind == TraceKind.Fault && FaultText.CutsOf(one.Text) is { } cuts)
             {
-                events.Cut(added, cuts);
+                events.Inject(added, new FaultAction.Cut(cuts));
             }
             else if ((known[place].Event.Highlight ?? (isMarked ? null : EarlierMarks.Of(one))) is { } highlight)
             {
@@ -145,18 +145,5 @@ public static class ClusterPicture
         return same.Count == 0 ? -1
             : same.Where(place => lines[place].Event.Trace.At <= receipt.At).DefaultIfEmpty(same[0])
                 .MaxBy(place => lines[place].Event.Trace.At);
-    }
-
-    /// <summary>A text that no node of this build wrote says nothing of links.</summary>
-    private static Set<Link>? CutsOf(string fault)
-    {
-        try
-        {
-            return FaultText.CutsOf(fault);
-        }
-        catch (FormatException)
-        {
-            return null;
-        }
     }
 }

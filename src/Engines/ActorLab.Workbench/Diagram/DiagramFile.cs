@@ -90,7 +90,7 @@ public static class DiagramFile
 
         try
         {
-            return read.ToEvent(kind);
+            return FaultText.Restore(read.ToEvent(kind));
         }
         catch (FormatException error)
         {

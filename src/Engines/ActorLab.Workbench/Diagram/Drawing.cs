@@ -8,8 +8,6 @@ namespace ActorLab.Workbench;
 /// </summary>
 public sealed class Drawing
 {
-    private static readonly string[] SaidTwice = ["Crash", "Restart", "PowerCut", "Pause", "Resume"];
-
     private readonly Dictionary<Address, int> _lanes = [];
     private readonly int[] _placeOf; // of each event of the picture: its mark
     private readonly Dictionary<long, int> _letterOf = []; // of each sending: its first message
@@ -85,7 +83,7 @@ public sealed class Drawing
             return;
         }
 
-        if (one.Kind == TraceKind.Fault && IsSaidTwice(one.Text))
+        if (recorded.IsShownOnNodes && Marks.Count > 0)
         {
             _placeOf[one.Index] = Marks.Count - 1;
             return;
@@ -114,16 +112,12 @@ public sealed class Drawing
                 End(one, place);
                 break;
             case TraceKind.Fault when recorded.Cuts is { } cuts:
-                Cut(cuts, place, recorded.Trace.Text.StartsWith("flap", StringComparison.OrdinalIgnoreCase));
+                Cut(cuts, place, recorded.Flaps);
                 break;
             default: // nothing beyond its mark
                 break;
         }
     }
-
-    /// <summary>A fault whose effect on each node is an event of its own.</summary>
-    private bool IsSaidTwice(string fault) => Marks.Count > 0
-        && SaidTwice.Any(name => fault.StartsWith(name, StringComparison.Ordinal));
 
     private void Send(PictureEvent sending, int from)
     {

@@ -2,21 +2,35 @@ using ActorLab.Core;
 
 namespace ActorLab.Workbench;
 
-/// <summary>What the text of a fault says of links: simulator and nodes write them as <c>n1&gt;n2</c>.</summary>
+/// <summary>Reads faults from the formats of traces, which have nothing but a fault's text.</summary>
 internal static class FaultText
 {
-    private static readonly char[] Between = [' ', ',', '{', '}', '[', ']', '(', ')'];
+    private static readonly string[] OfNodes = ["Crash", "Restart", "PowerCut", "Pause", "Resume"];
 
-    /// <summary>
-    /// The links that carry nothing from here on, or now and then nothing where they flap; null where the fault leaves them as
-    /// they are.
-    /// </summary>
-    /// <exception cref="FormatException">It names what is no link.</exception>
-    public static Set<Link>? CutsOf(string text) =>
-        Begins(text, "cut") || Begins(text, "flap")
-            ? text.Split(Between).Where(word => word.Contains('>', StringComparison.Ordinal)).Select(Link.Parse).ToSet()
-        : Begins(text, "no cut") || Begins(text, "heal") ? Set<Link>.Empty
-        : null;
+    /// <summary>The links that a node has cut, from <c>cut n1&gt;n2, n2&gt;n1</c> or <c>no cut</c>; null for any other text.</summary>
+    public static Set<Link>? CutsOf(string text)
+    {
+        try
+        {
+            return text.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries) switch
+            {
+                ["no", "cut"] => Set<Link>.Empty,
+                ["cut", .. var links] => links.Select(Link.Parse).ToSet(),
+                _ => null,
+            };
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
+    }
 
-    private static bool Begins(string text, string word) => text.StartsWith(word, StringComparison.OrdinalIgnoreCase);
+    /// <summary>Gives an event of a stored picture what <see cref="PictureEvent.With"/> had told it.</summary>
+    public static PictureEvent Restore(PictureEvent stored) => stored.Trace is not { Kind: TraceKind.Fault, Text: var text }
+        ? stored
+        : stored with
+        {
+            Flaps = text.StartsWith("flap", StringComparison.OrdinalIgnoreCase),
+            IsShownOnNodes = OfNodes.Any(name => text.StartsWith(name, StringComparison.Ordinal)),
+        };
 }

@@ -30,9 +30,9 @@ public static class SimulationPicture
                 var isHighlighted = mark.Highlight is not null && !run.Undone.Exists(undone => undone.Include(one.Where, one.Index));
                 events.Tell(place, mark.Changes, isHighlighted ? mark.Highlight : null);
             }
-            else if (one.Kind == TraceKind.Fault && FaultText.CutsOf(one.Text) is { } cuts)
+            else if (one.Fault is { } fault)
             {
-                events.Cut(place, cuts);
+                events.Inject(place, fault);
             }
         }
 

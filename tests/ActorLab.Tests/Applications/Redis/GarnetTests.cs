@@ -45,7 +45,7 @@ public sealed class GarnetTests
                   <ItemGroup><PackageReference Include="Microsoft.Garnet" Version="2.2.13" /></ItemGroup>
                 </Project>
                 """);
-            var refusal = await Assert.ThrowsAsync<BadInput>(() => AppBuild.Once($"{cache}/Redis.csproj", "it", CancellationToken.None));
+            var refusal = await Assert.ThrowsAsync<BadInput>(() => AppBuild.Once($"{cache}/Redis.csproj", CancellationToken.None));
             Assert.Contains("missing-feed", refusal.Message, StringComparison.Ordinal);
         }
         finally

@@ -15,13 +15,13 @@ public sealed class DrawingTests
         var made = new PictureBuilder();
         made.Add(0, TraceKind.Boot, new Address(N1, "server"), "");
         made.Add(1, TraceKind.Pause, new Address(N1, ""), "");
-        made.Add(1, TraceKind.Fault, Address.Outside, new FaultAction.Pause(N1).ToString());
+        made.Inject(made.Add(1, TraceKind.Fault, Address.Outside, ""), new FaultAction.Pause(N1));
         made.Add(2, TraceKind.Crash, new Address(N1, ""), "");
-        made.Add(2, TraceKind.Fault, Address.Outside, new FaultAction.Crash(N1).ToString());
+        made.Inject(made.Add(2, TraceKind.Fault, Address.Outside, ""), new FaultAction.Crash(N1));
         made.Add(3, TraceKind.Restart, new Address(N1, ""), "");
         made.Add(4, TraceKind.Pause, new Address(N1, ""), "");
         made.Add(5, TraceKind.Resume, new Address(N1, ""), "");
-        made.Add(5, TraceKind.Fault, Address.Outside, new FaultAction.Resume(N1).ToString());
+        made.Inject(made.Add(5, TraceKind.Fault, Address.Outside, ""), new FaultAction.Resume(N1));
         var drawing = new Drawing(new Picture { Title = "", Source = PictureSource.Simulator, Events = made.Events() });
         Assert.Equal(
             [TraceKind.Boot, TraceKind.Pause, TraceKind.Crash, TraceKind.Restart, TraceKind.Pause, TraceKind.Resume],
@@ -44,13 +44,19 @@ public sealed class DrawingTests
     }
 
     [Fact]
-    public void Links_that_flap_and_links_that_are_cut_are_read_from_what_faults_say()
+    public void A_stored_fault_is_drawn_like_the_fault_that_was_injected()
     {
         Set<Link> links = [new Link(N1, N2), new Link(N2, N1)];
-        Assert.Equal(links, FaultText.CutsOf(new FaultAction.Flap(links, TimeSpan.FromSeconds(1)).ToString()));
-        Assert.Equal(links, FaultText.CutsOf(new FaultAction.Cut(links).ToString()));
-        Assert.Equal(Set<Link>.Empty, FaultText.CutsOf(new FaultAction.Heal().ToString()));
-        Assert.Null(FaultText.CutsOf(new FaultAction.Lose(0.5).ToString()));
+        FaultAction[] faults =
+        [
+            new FaultAction.Flap(links, TimeSpan.FromSeconds(1)), new FaultAction.Cut(links), new FaultAction.Heal(),
+            new FaultAction.Lose(0.5), new FaultAction.Crash(N1), new FaultAction.RestartAll(), new FaultAction.Resume(N1),
+        ];
+        var made = new PictureBuilder();
+        var events = Array.ConvertAll(faults, fault => made.Inject(made.Add(0, TraceKind.Fault, Address.Outside, $"{fault}"), fault));
+
+        Assert.Equal([links, links, Set<Link>.Empty, null], events[..4].Select(one => one.Cuts));
+        Assert.Equal(events, events.Select(one => FaultText.Restore(new PictureEvent(one.Trace) { Cuts = one.Cuts })));
     }
 
     [Fact]

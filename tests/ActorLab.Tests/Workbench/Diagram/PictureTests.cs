@@ -121,13 +121,13 @@ public sealed class PictureTests
     }
 
     [Fact]
-    public void What_a_fault_cuts_is_read_from_its_text()
+    public void What_a_node_has_cut_is_read_from_its_trace()
     {
         Set<Link> links = [new Link(new NodeId("n1"), new NodeId("n2")), new Link(new NodeId("n2"), new NodeId("n3"))];
-        Assert.Equal(links, FaultText.CutsOf(new FaultAction.Cut(links).ToString()));
-        Assert.Equal(links, FaultText.CutsOf(new FaultAction.Flap(links, TimeSpan.FromMilliseconds(50)).ToString()));
-        Assert.Equal(Set<Link>.Empty, FaultText.CutsOf(new FaultAction.Heal().ToString()));
-        Assert.Null(FaultText.CutsOf(new FaultAction.Crash(new NodeId("n1")).ToString()));
+        Assert.Equal(links, FaultText.CutsOf("cut n1>n2, n2>n3"));
+        Assert.Equal(Set<Link>.Empty, FaultText.CutsOf("no cut"));
+        Assert.Null(FaultText.CutsOf("cut short"));
+        Assert.Null(FaultText.CutsOf("no link rules"));
     }
 
     [Theory]

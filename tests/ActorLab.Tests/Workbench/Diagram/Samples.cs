@@ -87,7 +87,8 @@ internal static class Samples
             if (turn % 1000 == 999)
             {
                 var fault = made.Add(at + 30, TraceKind.Fault, Address.Outside, "cut");
-                made.Cut(fault, turn % 2000 == 999 ? Partition.Isolate(NodeId.Range(5), nodes[turn / 1000 % 5]) : []);
+                var links = turn % 2000 == 999 ? Partition.Isolate(NodeId.Range(5), nodes[turn / 1000 % 5]) : [];
+                made.Inject(fault, new FaultAction.Cut(links));
                 made.Add(at + 31, turn % 2000 == 999 ? TraceKind.Crash : TraceKind.Restart, new Address(nodes[2], ""), "");
                 marks += 2;
             }

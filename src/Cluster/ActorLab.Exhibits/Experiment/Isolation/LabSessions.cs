@@ -59,7 +59,7 @@ internal sealed class LabSessions(TemporaryLab bench) : ISessionDatabase
     {
         var answer = await Call(step.Session, step.Verb, [("session", $"t{step.Session}"), ("key", step.Key), ("value", step.Value)], stopped).ConfigureAwait(false);
         return NodeClient.SentenceOf(answer) is { } refusal
-            ? new StepEvent(step, Refusal: _sessions.Aggregate(refusal.Replace("Session t", "T").Replace("session t", "T"), (text, known) => text.Replace($"{known.Key} ", $"T{known.Value} ")))
+            ? new StepEvent(step, Refusal: WithSessionNames(refusal))
             : new StepEvent(step, answer["rows"]!.AsArray().Where(row => row!["value"] is not null).ToMap(row => (string)row!["key"]!, row => (string)row!["value"]!));
     }
 
@@ -69,6 +69,10 @@ internal sealed class LabSessions(TemporaryLab bench) : ISessionDatabase
             : null;
 
     public ValueTask DisposeAsync() => bench.DisposeAsync();
+
+    /// <summary>A node knows only its own sessions by name, and calls the others by the ids of their transactions.</summary>
+    private string WithSessionNames(string refusal) =>
+        _sessions.Aggregate(refusal, (text, known) => text.Replace($"{known.Key} ", $"session t{known.Value} "));
 
     /// <summary>The first node to join may get every range until Akka rebalances. Write skew is only a test if its keys are apart.</summary>
     private async Task AwaitOneRangePerNode(CancellationToken stopped)

@@ -8,33 +8,34 @@ public sealed class ValueModel : HistoryModel
 {
     /// <summary>A register with read and write. It starts as nil.</summary>
     public static readonly ValueModel Register = new(
-        "register", "read and write; nil at the start", null, command => command is ObjectCommand.Read or ObjectCommand.Write);
+        "register", "read and write;", null, command => command is ObjectCommand.Read or ObjectCommand.Write);
 
     /// <summary>A register with read, write and compare-and-set. It starts as nil.</summary>
     public static readonly ValueModel CasRegister = new(
-        "cas-register", "read, write and cas; nil at the start", null,
+        "cas-register", "read, write and cas;", null,
         command => command is ObjectCommand.Read or ObjectCommand.Write or ObjectCommand.CompareAndSet);
 
     /// <summary>A key-value store of strings, in which a missing key reads as the empty string.</summary>
     public static readonly ValueModel KeyValue = new(
-        "kv", "get, put, append, delete and cas by key; every key is \"\" at the start", "",
+        "kv", "get, put, append, delete and cas by key; every key is", "",
         command => command is ObjectCommand.Read or ObjectCommand.Write or ObjectCommand.CompareAndSet or ObjectCommand.Append or ObjectCommand.Delete);
 
     /// <summary>Room for more distinct operations is made only when they turn up.</summary>
     private const int MaxReserved = 1024;
 
+    private readonly string _summaryStart;
     private readonly string? _initial;
     private readonly Predicate<object> _accepts;
 
-    private ValueModel(string name, string summary, string? initial, Predicate<object> accepts) =>
-        (Name, Summary, _initial, _accepts) = (name, summary, initial, accepts);
+    private ValueModel(string name, string summaryStart, string? initial, Predicate<object> accepts) =>
+        (Name, _summaryStart, _initial, _accepts) = (name, summaryStart, initial, accepts);
 
     public override string Name { get; }
 
-    public override string Summary { get; }
+    public override string Summary => $"{_summaryStart} {(_initial == "" ? "\"\"" : _initial ?? "nil")} at the start";
 
     /// <summary>Returns a copy of the model with a different initial value.</summary>
-    public ValueModel StartingWith(string? value) => new(Name, Summary.Replace("nil at the start", $"{value ?? "nil"} at the start", StringComparison.Ordinal), value, _accepts);
+    public ValueModel StartingWith(string? value) => new(Name, _summaryStart, value, _accepts);
 
     public override string? ObjectOf(HistoryOperation operation) =>
         operation.Command is ObjectCommand command ? command.Key : throw Unknown(operation);
