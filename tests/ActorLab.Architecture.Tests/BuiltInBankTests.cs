@@ -23,6 +23,7 @@ public sealed partial class BuiltInBankTests
     public void Only_the_files_that_put_a_program_together_name_the_bank() => Assert.Equal(
         [
             "ActorLab.Applications/Building/BuiltInApp.cs",
+            "ActorLab.Applications/Saving/ApplicationSpec.cs",
             "ActorLab.BrowserPrograms/Browser.cs",
             "ActorLab.BrowserPrograms/Clients/BankOpening.cs",
             "ActorLab.BrowserPrograms/Clients/DescribedClients.cs",

@@ -48,6 +48,7 @@ public sealed class LayerTests
             "ActorLab.Core", "ActorLab.Algorithms", "ActorLab.Checking", "ActorLab.Models", "ActorLab.Simulation",
             "ActorLab.Console", "ActorLab.Cluster", "ActorLab.Workbench", "ActorLab.Controller", "ActorLab.Exhibits",
             "ActorLab.Agent", "ActorLab.Applications", "ActorLab.Programs", "ActorLab.Seeded", "ActorLab.Playground", "ActorLab.Inspection",
+            "ActorLab.BrowserCluster",
         ],
         ["ActorLab.Playground"] =
         [

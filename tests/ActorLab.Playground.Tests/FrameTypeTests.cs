@@ -44,6 +44,7 @@ public sealed class FrameTypeTests
         Type[] ofAkka =
         [
             typeof(AkkaFrame), typeof(BrowserCluster.SettingsReport), typeof(BrowserCluster.RunReport), typeof(BrowserCluster.SearchReport),
+            typeof(Lab.ProjectStatus),
         ];
         _records.AddRange(ofAkka);
         text += TypedefsFrom(_records.Count - ofAkka.Length);
@@ -56,10 +57,12 @@ public sealed class FrameTypeTests
     public void The_pages_requests_are_those_of_the_records()
     {
         Type[] requests = [.. typeof(PageRequest).GetNestedTypes(), .. typeof(BrowserCluster.ClusterPageRequest).GetNestedTypes()];
-        Assert.Distinct(requests.Select(request => request.Name));
+        var ofProject = typeof(Lab.ProjectRequest).GetNestedTypes();
+        Assert.Distinct(requests.Concat(ofProject).Select(request => request.Name));
         _records.Clear();
 
-        var text = string.Concat(requests.Select(request => Typedef(request.Name, [VerbOf(request), .. RequestFieldsOf(request)])));
+        var text = string.Concat(
+            requests.Concat(ofProject).Select(request => Typedef(request.Name, [VerbOf(request), .. RequestFieldsOf(request)])));
         for (var i = 0; i < _records.Count; i++)
         {
             text += Typedef(_records[i].Name, [.. RequestFieldsOf(_records[i])]);
@@ -71,6 +74,7 @@ public sealed class FrameTypeTests
             text += Wrapped($"{{{names}}} {kind.Name}".Split(' '));
         }
 
+        text += Wrapped($"{{{string.Join(" | ", ofProject.Select(request => request.Name))}}} ProjectRequest".Split(' '));
         RequireFile("requests.js", text);
 
         static string VerbOf(Type request) => $"do: \"{JsonNamingPolicy.KebabCaseLower.ConvertName(request.Name)}\"";

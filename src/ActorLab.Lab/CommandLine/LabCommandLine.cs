@@ -23,7 +23,7 @@ public static class LabCommandLine
         ["down"] = _ => DownCommand.Build(),
         ["status"] = _ => StatusCommand.Build(),
         ["pbm"] = _ => PbmCommand.Build(),
-        ["play"] = _ => PlayCommand.Build(PlaygroundLauncher.Play),
+        ["play"] = _ => PlayProject.Build(),
         ["learn"] = _ => LearnCommand.Build(),
         ["check"] = known => CheckCommand.Build(known),
         ["describe"] = _ => DescribeCommand.Build(),

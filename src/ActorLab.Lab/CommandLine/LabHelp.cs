@@ -15,7 +15,7 @@ internal static class LabHelp
 
         Commands:
          Learn the classic algorithms:
-          play            run every algorithm in your browser
+          play            run every algorithm in your browser, or your own project: lab play src/MyShop
           learn           take a guided lesson, such as lab learn raft
           experiment      measure what a theorem means in practice, such as lab experiment cap
           mutants         break algorithms on purpose, and see what catches it
@@ -56,7 +56,7 @@ internal static class LabHelp
     private const int MaxUngrouped = 12;
 
     private const string Application = "Your Akka.NET application: --app --test --arg --env --settings --seed-nodes --upgrade-from "
-        + "--messages --fail-on-akka-gaps";
+        + "--no-cluster --messages --fail-on-akka-gaps";
 
     private const string Databases = "Its databases, and what else it may reach: --store --journal --sql --redis --allow "
         + "--refuse-connections";
@@ -111,6 +111,7 @@ internal static class LabHelp
             "Diagrams: --text --rows --html --jsonl --shiviz", "On real processes: --on-cluster --keep",
             "Your Akka.NET application: --until --prompt --debug --yes --schedules --allow",
         ],
+        ["play"] = ["The page: --port --out --yes", Application + " --nodes", Databases, Threads],
         ["bench"] = ["How long to measure: --runs", Application + " --nodes", Databases, Threads],
     };
 

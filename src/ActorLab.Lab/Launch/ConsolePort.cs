@@ -47,8 +47,24 @@ public sealed class ConsolePort : IAsyncDisposable
         }
     }
 
-    /// <summary>Answers from now on.</summary>
-    internal async Task Open(RunningLab lab, string token, Action stop)
+    /// <summary>Takes the port on which <c>pbm</c> looks first, or any other if that is taken.</summary>
+    public static ConsolePort TakeUsualOrFree()
+    {
+        try
+        {
+            return Take(UpOptions.DefaultPort);
+        }
+        catch (BadInput)
+        {
+            return Take(0);
+        }
+    }
+
+    /// <summary>Answers for a lab from now on.</summary>
+    internal Task Open(RunningLab lab, string token, Action stop) => Open(token, lab.Live.Access, application => Map(application, lab, stop));
+
+    /// <summary>Answers from now on, behind <see cref="LabSecurity"/>.</summary>
+    internal async Task Open(string token, PageAccess page, Action<WebApplication> map)
     {
         // The other builders obey an appsettings.json in the user's folder, and watch every file below it, journals included.
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
@@ -65,7 +81,14 @@ public sealed class ConsolePort : IAsyncDisposable
         });
         builder.Services.AddSingleton<IHostLifetime, NoLifetime>();
         var application = builder.Build();
-        application.UseLabSecurity(token, allowedHosts: null, lab.Live.Access);
+        application.UseLabSecurity(token, allowedHosts: null, page);
+        map(application);
+        await application.StartAsync().ConfigureAwait(false);
+        _application = application;
+    }
+
+    private void Map(WebApplication application, RunningLab lab, Action stop)
+    {
         var palettes = lab.Palettes();
         Lessons = lab.LessonsOver(palettes);
         if (Lessons is not null)
@@ -91,8 +114,6 @@ public sealed class ConsolePort : IAsyncDisposable
         });
         new TestDesk(lab.Parts, LiveScenarios.Of(lab), lab.WhyNotTestable).Map(application);
         SpreadLab.Map(application, lab.Parts.Machines);
-        await application.StartAsync().ConfigureAwait(false);
-        _application = application;
     }
 
     public async ValueTask DisposeAsync()

@@ -56,7 +56,7 @@ public static class Launcher
     }
 
     /// <exception cref="BadInput">The file cannot be written, or its disk is full.</exception>
-    private static string FreshToken(string file)
+    internal static string FreshToken(string file)
     {
         try
         {

@@ -61,9 +61,7 @@ internal sealed class LiveLab : IAsyncDisposable
     /// <summary>As far as the judges have got; null before their first look. See <see cref="RunFinding.AsOf"/>.</summary>
     public IReadOnlyList<RunFinding>? Verdicts(ScenarioPlan plan, long now, string? gap) => Loads.Verdicts(plan, now) ?? Judge.Find(plan)?.Verdicts(now, gap);
 
-    /// <summary>The code is in the fragment, which browsers send to nobody.</summary>
-    public string NewLink(bool onlyWatches = false) =>
-        $"http://127.0.0.1:{_folder.Run.Port}{PageAccess.Root}/#{(onlyWatches ? Access.NewWatchCode() : Access.NewCode())}";
+    public string NewLink(bool onlyWatches = false) => Access.NewLink(_folder.Run.Port, onlyWatches);
 
     public async ValueTask DisposeAsync()
     {

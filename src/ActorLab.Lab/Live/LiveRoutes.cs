@@ -1,11 +1,9 @@
-using System.Text.Json;
 using ActorLab.Console;
 using ActorLab.Controller;
 using ActorLab.Core;
 using ActorLab.Workbench;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 
 namespace ActorLab.Lab;
@@ -13,8 +11,6 @@ namespace ActorLab.Lab;
 /// <summary>The live page on the console's port. <see cref="LabSecurity"/> stands before it.</summary>
 internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, CancellationToken closing)
 {
-    private const int MaxCodeBytes = 256;
-
     private readonly SemaphoreSlim _drawing = new(1);
 
     /// <summary>A large state takes long to put into words, and a whole class may click at once.</summary>
@@ -22,8 +18,7 @@ internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, Cancellation
 
     public void Map(IEndpointRouteBuilder routes, ConsoleHost console)
     {
-        routes.MapGet(PageAccess.Root + "/{file?}", LiveFiles.Send);
-        routes.MapPost(PageAccess.Root + "/session", Exchange);
+        LiveFiles.OfLab.Map(routes, live.Access);
         routes.MapGet(PageAccess.Api + "/offers", Offers);
         routes.MapGet(PageAccess.Api + "/frames", Frames);
         routes.MapGet(PageAccess.Api + "/diagram", Diagram);
@@ -40,22 +35,6 @@ internal sealed class LiveRoutes(ScenarioBoard board, LiveLab live, Cancellation
 
             return result;
         }).MapConsole(console);
-    }
-
-    private async Task Exchange(HttpContext context)
-    {
-        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = MaxCodeBytes;
-        try
-        {
-            var code = await JsonSerializer.DeserializeAsync<string>(context.Request.Body, cancellationToken: context.RequestAborted).ConfigureAwait(false);
-            await (live.Access.Exchange(code ?? "") is { } token
-                ? context.Response.WriteAsJsonAsync(new { token })
-                : LabSecurity.RefuseWith(context, StatusCodes.Status401Unauthorized, "This link was already used, or has expired.")).ConfigureAwait(false);
-        }
-        catch (Exception e) when (e is JsonException or BadHttpRequestException)
-        {
-            await LabSecurity.RefuseWith(context, StatusCodes.Status400BadRequest, "That is not the code of a link.").ConfigureAwait(false);
-        }
     }
 
     private Task Offers(HttpContext context) => context.Response.WriteAsJsonAsync(new

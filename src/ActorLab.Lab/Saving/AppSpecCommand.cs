@@ -7,7 +7,8 @@ using ActorLab.Workbench;
 namespace ActorLab.Lab;
 
 /// <summary><c>live spec</c> for an application on processes.</summary>
-internal sealed class AppSpecCommand(DataFolder folder, LiveApp users, Application application, FaultRecord record) : SpecCommand(folder)
+internal sealed class AppSpecCommand(DataFolder folder, LiveApp users, Application application, FaultRecord record)
+    : SpecCommand(folder.Root)
 {
     /// <summary>The description's workloads send their own operations.</summary>
     protected override PlayedStep? StepOf(long at, string palette, string command, CommandContext c)

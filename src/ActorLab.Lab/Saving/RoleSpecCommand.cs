@@ -11,7 +11,7 @@ namespace ActorLab.Lab;
 
 /// <summary><c>live spec</c> for roles. Operations come from the followed turns, so those of HTTP and of a load are among them.</summary>
 internal sealed class RoleSpecCommand(DataFolder folder, LiveLab live, ScenarioBoard board, int nodes, Func<Config> hocon)
-    : SpecCommand(folder)
+    : SpecCommand(folder.Root)
 {
     protected override PlayedStep? StepOf(long at, string palette, string command, CommandContext c) =>
         palette == "clocks" ? null : PlayedStep.OfCommand(at, palette, command); // Wrong clocks are among the lab's faults.

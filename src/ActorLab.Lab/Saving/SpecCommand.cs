@@ -1,20 +1,20 @@
 using System.Collections.Concurrent;
 using ActorLab.Cluster;
 using ActorLab.Console;
-using ActorLab.Controller;
 using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
 
 /// <summary><c>live spec</c>: saves what was done to this lab as a multi-node spec.</summary>
-internal abstract class SpecCommand(DataFolder folder)
+/// <param name="folder">Gets the folder <c>specs</c>.</param>
+internal abstract class SpecCommand(string folder)
 {
     private const int MaxTyped = 10_000;
 
     private readonly ConcurrentQueue<PlayedStep> _typed = new();
 
     /// <summary>Each saved project is a folder in this one.</summary>
-    protected string Root => Path.Combine(folder.Root, "specs");
+    protected string Root => Path.Combine(folder, "specs");
 
     /// <summary>The steps that only the console knows of.</summary>
     protected IEnumerable<PlayedStep> Typed => _typed.Count < MaxTyped

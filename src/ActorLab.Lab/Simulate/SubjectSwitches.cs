@@ -31,6 +31,9 @@ internal static class SubjectSwitches
     private static Option<bool> Redis { get; } =
         Switches.Flag(AppRequest.Redis, "Give each run a private Redis, instead of any that the application names");
 
+    private static Option<bool> NoCluster { get; } =
+        Switches.Flag(AppRequest.NoCluster, "Run it as a program without a cluster, although it has Akka.Cluster");
+
     private static Option<string> UpgradeFrom { get; } = Switches.Text(
         "--upgrade-from", "Start with this older build of the application, roll the new one out under load, and roll back", "PATH", "none");
 
@@ -38,7 +41,7 @@ internal static class SubjectSwitches
     public static IEnumerable<Option> OfCluster =>
     [
         AppSwitches.Arg, AppSwitches.Env, AppSwitches.SeedNodes, AppSwitches.Settings, Nodes, LoadAfresh, Preempt, Store,
-        AppSwitches.Sql, Redis, UpgradeFrom, AppSwitches.FailOnAkkaGaps,
+        AppSwitches.Sql, Redis, NoCluster, UpgradeFrom, AppSwitches.FailOnAkkaGaps,
     ];
 
     /// <summary>For a command that takes a cluster or a method.</summary>
@@ -71,8 +74,8 @@ internal static class SubjectSwitches
         return cluster.App.UsesPostgres ? throw new BadInput(DoesNotApply(Store, Test.Name)) : (ReadMethod(parsed, apps), null);
     }
 
-    /// <summary>Reads <c>--app</c> and <see cref="OfCluster"/>.</summary>
-    public static (AppRequest App, int? Nodes) ReadCluster(ParseResult parsed)
+    /// <summary>Reads <see cref="OfCluster"/>, for these programs or else for those of <c>--app</c>.</summary>
+    public static (AppRequest App, int? Nodes) ReadCluster(ParseResult parsed, string[]? apps = null)
     {
         var settings = parsed.GetRequiredValue(AppSwitches.Settings);
         try
@@ -84,9 +87,14 @@ internal static class SubjectSwitches
             throw new BadInput(e.Message);
         }
 
-        var app = AppSwitches.RequestFor(parsed.GetRequiredValue(AppSwitches.App), parsed, settings)
+        var app = AppSwitches.RequestFor(apps ?? parsed.GetRequiredValue(AppSwitches.App), parsed, settings)
             .WithPostgres(parsed, isOwn: parsed.GetRequiredValue(Store) == Postgres);
-        app = app with { UpgradeFrom = parsed.Given(UpgradeFrom), UsesRedis = parsed.GetValue(Redis) };
+        app = app with
+        {
+            UpgradeFrom = parsed.Given(UpgradeFrom),
+            UsesRedis = parsed.GetValue(Redis),
+            HasNoCluster = parsed.GetValue(NoCluster),
+        };
         return (WithLoading(app, parsed), parsed.GetValue(Nodes));
     }
 

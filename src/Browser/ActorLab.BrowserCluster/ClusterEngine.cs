@@ -9,12 +9,6 @@ namespace ActorLab.BrowserCluster;
 /// <summary>What the reader is told about a text of settings.</summary>
 internal sealed record SettingsReport(string? ForLink, List<HoconSetting> Used, List<IgnoredSetting> Ignored);
 
-/// <summary>How a run has gone up to the moment that is shown. Its events come oldest first.</summary>
-internal sealed record RunReport(string TraceHash, RequestTotals Requests, AkkaEvent[] Events);
-
-/// <summary>What a search of the run has found, the newest first.</summary>
-internal sealed record SearchReport(RecordLine[] Lines);
-
 /// <summary>Answers the page's requests, in the protocol of the algorithms' <see cref="Engine"/>. It holds one run or lesson.</summary>
 /// <param name="report">Tells the page how far a long answer is.</param>
 /// <param name="load">Loads a reader's compiled program, or for null the one that comes with the engine.</param>
@@ -24,8 +18,6 @@ public sealed class ClusterEngine(
     Func<Compiled?, IPageApplication> load,
     Func<Workbench.LessonPlan, JsonNode, BrowserLessonHost> hostOf)
 {
-    private const int MaxMomentsAtOnce = 20;
-
     private ClusterRun? _run;
     private BrowserLessonHost? _host;
     private IPageApplication? _program;
@@ -42,18 +34,12 @@ public sealed class ClusterEngine(
     {
         PageRequest.Use use => Use(use),
         PageRequest.Open open => Open(open),
-        PageRequest.Command command => Execute(command),
-        FrameRequest move => Move(move),
-        PageRequest.Reply reply => Run.Now.ReplyTo(reply.Id),
         PageRequest.Mask mask => SharedRun.Answer(mask, SettingsToShare(mask)?.Sources, _program?.Typed),
         PageRequest.MaskTexts picture => SharedRun.MaskTexts(picture),
         PageRequest.Spec spec => Application.ToSpec(Run, spec),
         PageRequest.Lesson lesson => Learn(lesson),
-        ClusterPageRequest.Search search => new SearchReport(Run.Cursor.Search(search.Words, search.Show)),
         ClusterPageRequest.Settings settings => Examine(settings.Hocon),
-        ClusterPageRequest.Report =>
-            new RunReport($"{Run.Now.TraceHash:x16}", Run.Now.Requests, [.. Run.Now.Path().SelectMany(moment => moment.News)]),
-        _ => throw Requests.Unknown(request),
+        _ => new RunRequests(Run).Answer(request),
     };
 
     /// <summary>Says whose actors the next runs have: a reader's, or else the built-in ones.</summary>
@@ -97,101 +83,12 @@ public sealed class ClusterEngine(
         foreach (var moves in branches)
         {
             Run.GoTo(0);
-            foreach (var move in moves)
-            {
-                try
-                {
-                    Run.Restore(move);
-                }
-                catch (BadInput) when (Run.Now.Ending is not null)
-                {
-                    break; // The frame says why the run has ended.
-                }
-                catch (Exception error) when (error is BadInput or CommandFailed)
-                {
-                    // With other settings, a node may be down at the time of a command. The later faults still matter.
-                    trouble ??= $"A step at {Run.Now.Name} was left out. {error.Message}";
-                }
-            }
+            var leftOut = Run.Restore(moves);
+            trouble ??= leftOut;
         }
 
         Run.Choose(branch);
         Run.GoTo(at);
         return ClusterFrames.Of(Run, request.Actors) with { About = ClusterFrames.About(Run), Trouble = trouble };
-    }
-
-    private Frame Execute(PageRequest.Command command)
-    {
-        var reply = Run.Obey(command.Line);
-        var answer = reply == Run.Now.Reply ? Run.Now.ReplyTo(reply.Id) : Replies.Of(reply);
-        return ClusterFrames.Of(Run, command.Actors) with { Reply = answer };
-    }
-
-    private Frame Move(FrameRequest move)
-    {
-        var look = move.Actors ?? new();
-        switch (move)
-        {
-            case ClusterPageRequest.NextMessage:
-                Run.Cursor.Next(look);
-                break;
-            case ClusterPageRequest.PreviousMessage:
-                Run.Cursor.Previous(look);
-                break;
-            case ClusterPageRequest.GoToStep(var moment, var step):
-                Run.Cursor.GoTo(moment, step);
-                break;
-            case ClusterPageRequest.GoInTrail(var step):
-                Run.Cursor.GoToStepOfTrail(look, step);
-                break;
-            case PageRequest.Stay:
-                break;
-            default:
-                Run.Cursor.Clear();
-                MoveByMoments(move);
-                break;
-        }
-
-        return ClusterFrames.Of(Run, move.Actors);
-    }
-
-    private void MoveByMoments(FrameRequest move)
-    {
-        switch (move)
-        {
-            case PageRequest.Next next:
-                Advance(Math.Min(next.Count, MaxMomentsAtOnce));
-                break;
-            case PageRequest.Step:
-                Advance(1);
-                break;
-            case PageRequest.Back:
-                Run.GoTo(Run.Now.Number - 1);
-                break;
-            case PageRequest.Go { Time: { } time }:
-                Run.GoToTime(time);
-                break;
-            case PageRequest.Go go:
-                Run.GoTo(go.To);
-                break;
-            case PageRequest.Branch branch:
-                Run.Choose(branch.Number);
-                break;
-            case PageRequest.Take:
-                Run.Take(ClusterRun.TimePasses);
-                break;
-            default:
-                throw Requests.Unknown(move);
-        }
-    }
-
-    /// <summary>A page in a hurry asks for several moments at once, but still sees each one that has an event.</summary>
-    private void Advance(int moments)
-    {
-        do
-        {
-            Run.Next();
-        }
-        while (--moments > 0 && Run.Now.News.Length == 0);
     }
 }

@@ -10,8 +10,6 @@ namespace ActorLab.BrowserPrograms;
 /// <summary>One run of a reader's program: its processes, its output, and its checks.</summary>
 internal sealed class ProgramRun : IApplicationRun
 {
-    private const string NoFailures = "No Failures";
-
     /// <summary>Somebody who starts a server and then its client takes a moment between the two.</summary>
     private static readonly TimeSpan BetweenPrograms = TimeSpan.FromSeconds(1);
 
@@ -142,9 +140,7 @@ internal sealed class ProgramRun : IApplicationRun
         verdicts.AddRange(watched);
         if (failures.Count == 0)
         {
-            // To have seen nothing wrong is no evidence that the program is right.
-            const string claim = "No process crashes, no actor fails again and again, and every message can be serialized.";
-            verdicts.Add(new RunFinding(NoFailures, Basis.Nodes, VerdictKind.NotJudged, "None was seen so far.") { Claim = claim });
+            verdicts.Add(WatchedOrders.NoFailureSeen);
         }
 
         return Clients?.Revise(verdicts, now) ?? [.. verdicts];

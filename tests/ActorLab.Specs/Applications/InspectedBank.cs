@@ -97,7 +97,7 @@ internal sealed class InspectedBank(string settings = "") : IAsyncDisposable
     /// <summary>Runs a console line as a browser does, which cannot wait for it.</summary>
     public async Task<string> Type(string line)
     {
-        var cluster = new InProcessCluster(Look, name => _nodes.Find(node => node.Name == name)?.View);
+        var cluster = new StandingCluster(Look, () => new InProcessNodes(name => _nodes.Find(node => node.Name == name)?.View));
         var inspector = new InspectorPalettes(cluster);
         var palettes = new PaletteSet([inspector.Cluster, inspector.Actor, inspector.Sharding, inspector.Remote]);
         var call = CommandLine.Parse(CommandLine.Split(line), palettes);

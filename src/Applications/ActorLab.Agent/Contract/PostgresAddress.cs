@@ -20,6 +20,9 @@ public static class PostgresAddress
     /// <summary>Null if this process has no such server.</summary>
     public static string? OfProcess => Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } address ? address : null;
 
+    /// <summary>Whether a <c>host:port</c> has the port of PostgreSQL.</summary>
+    public static bool IsUsual(string address) => address.EndsWith(":5432", StringComparison.Ordinal);
+
     public static string Of(string host, int port, string password) => $"Host={host};Port={port};Password={password};SSL Mode=Disable";
 
     public static string ConnectionTo(string address, string database, string user = "postgres") =>

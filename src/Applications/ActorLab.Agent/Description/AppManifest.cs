@@ -102,6 +102,9 @@ public sealed record OperationOrder(string Workload, string F, string Key, long 
     /// <summary>See <see cref="DescribedCommand.KeepsBusy"/>.</summary>
     public TimeSpan KeepsBusy { get; init; }
 
+    /// <summary>Null unless a person has written it.</summary>
+    public HandRequest? Request { get; init; }
+
     /// <summary>The nodes that make the cluster whole; null for the first ones.</summary>
     public string[]? Members { get; init; }
 

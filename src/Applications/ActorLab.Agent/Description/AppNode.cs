@@ -43,8 +43,7 @@ public sealed class AppNode
     /// <exception cref="HttpRequestException">The status is 500 or more.</exception>
     public async Task<int> Send(string method, string path, string? json = null)
     {
-        using var request = new HttpRequestMessage(new HttpMethod(method), path);
-        request.Content = json is null ? null : new StringContent(json, Encoding.UTF8, "application/json");
+        using var request = RequestFor(method, path, json);
         using var response = await Http.SendAsync(request);
         var status = (int)response.StatusCode;
         return status < 500 ? status : throw new HttpRequestException($"The status was {status}.", null, response.StatusCode);
@@ -53,6 +52,9 @@ public sealed class AppNode
     /// <summary>Sends a message to <see cref="Actor"/>, and waits for any answer.</summary>
     /// <returns>The name of the answer's class.</returns>
     public Task<string> Send<TKey>(object message) => Send(Actor<TKey>(), message);
+
+    internal static HttpRequestMessage RequestFor(string method, string path, string? json) =>
+        new(new HttpMethod(method), path) { Content = json is null ? null : new StringContent(json, Encoding.UTF8, "application/json") };
 
     internal async Task<string> Send(IActorRef actor, object message) => (await actor.Ask(message, Limit)).GetType().Name;
 

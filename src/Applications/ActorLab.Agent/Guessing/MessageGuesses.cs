@@ -11,10 +11,25 @@ internal sealed class MessageGuesses(GuessOrder order)
 
     public static IEnumerable<IActorRef> Registered(ActorSystem system) => ActorRegistry.For(system).Select(entry => entry.Value);
 
+    public static List<(Type Key, IActorRef Actor)> RegistryOf(ActorSystem system) =>
+        [.. ActorRegistry.For(system).OrderBy(one => one.Key.FullName, StringComparer.Ordinal).Select(one => (one.Key, one.Value))];
+
+    /// <summary>A region or a proxy under a marker does not say what is behind it, so it may take any of the program's messages.</summary>
+    /// <param name="key">Null for an actor that is not in the registry.</param>
+    /// <param name="actor">Any.</param>
+    public IEnumerable<Type> AcceptedBy(Type? key, IActorRef actor)
+    {
+        string[] classes = ClassOf(key, actor) is { } known ? [known] : key is null ? [] : [.. order.Handled.Keys];
+        return classes.SelectMany(handler => order.Handled[handler]).SelectMany(Kinds).Where(message => message.IsVisible).Distinct();
+    }
+
+    /// <returns>Null unless it is one of the program's own public classes, a string or a whole number.</returns>
+    public Type? MessageNamed(string name) => _ownTypes.Concat([typeof(string), typeof(int), typeof(long)])
+        .FirstOrDefault(type => type is { IsVisible: true, IsAbstract: false } && (type.Name == name || type.FullName == name));
+
     public IEnumerable<SendableGuess> Of(ActorSystem system)
     {
-        var entries = ActorRegistry.For(system).OrderBy(one => one.Key.FullName, StringComparer.Ordinal)
-            .Select(one => (one.Key, Actor: one.Value, Class: ClassOf(one.Key, one.Value))).ToList();
+        var entries = RegistryOf(system).ConvertAll(one => (one.Key, one.Actor, Class: ClassOf(one.Key, one.Actor)));
 
         // A region or a proxy under a marker does not say what is behind it. That may be any other actor, and the trial will tell.
         var others = order.Handled.Keys.Except(entries.Select(one => one.Class)).OfType<string>().ToList();
@@ -66,8 +81,8 @@ internal sealed class MessageGuesses(GuessOrder order)
         select GuessOf(key, actor, handlers.Key, [.. handlers], isBlind);
 
     /// <returns>Null unless the key or the actor is one of the program's own actor classes.</returns>
-    private string? ClassOf(Type key, IActorRef actor) =>
-        new[] { ActorTree.TypeOf(actor), key.FullName }.OfType<string>().FirstOrDefault(order.Handled.ContainsKey);
+    private string? ClassOf(Type? key, IActorRef actor) =>
+        new[] { ActorTree.TypeOf(actor), key?.FullName }.OfType<string>().FirstOrDefault(order.Handled.ContainsKey);
 
     /// <summary>The program's own classes that a handler takes, or the number or string that it takes.</summary>
     private IEnumerable<Type> Kinds(string name) => Resolve(name) switch

@@ -41,7 +41,7 @@ internal static partial class AkkaDefaults
                 : Throughput().Replace(text, "throughput = 1");
 
             // A node's agent relays Akka's log, so the console would only repeat it.
-            var more = channel.ConfigJson != "" && name == "Akka.Configuration.akka.conf" ? Silent : "";
+            var more = channel.HasCluster && name == "Akka.Configuration.akka.conf" ? Silent : "";
             bytes = Known[(assembly, name)] = Encoding.UTF8.GetBytes($"{text}\n{more}");
         }
 

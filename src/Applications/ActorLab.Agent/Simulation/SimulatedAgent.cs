@@ -21,8 +21,13 @@ internal sealed class SimulatedAgent : NodeAgent
         Links.Sending = channel.OnPacketSent is null ? null : ReportPacket;
         Links.Received = channel.OnPacketReceived;
         channel.Serve = (method, path, body) => path.Split('?') is [var route, var query]
-            ? routes.Answer("GET", route, name => HttpUtility.ParseQueryString(query)[name], "")
+            ? routes.Answer(method, route, name => HttpUtility.ParseQueryString(query)[name], "")
             : routes.Answer(method, path, _ => $"{Config.Incarnation}", body);
+        if (channel.FaultOfWrite is { } faultOf)
+        {
+            Journal.FaultOfWrite = ids => faultOf(ids) is { } json ? AgentJson.Read<JournalFault>(json) : null;
+        }
+
         if (World.Current.Acts is { } acts)
         {
             channel.Process.ProbeListener = new ProcessTracer(this, acts);

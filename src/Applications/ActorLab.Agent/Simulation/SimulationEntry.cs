@@ -46,9 +46,9 @@ public static class SimulationEntry
     public static void Start(AgentChannel channel)
     {
         var config = AgentJson.Read<AgentConfig>(channel.ConfigJson);
-        if (config.HasCluster)
+        if (config.HasCluster || Context.Has("Akka"))
         {
-            AkkaVersion.Require(Uses, needsCluster: true);
+            AkkaVersion.Require(Uses, config.HasCluster);
         }
 
         StartAgent(channel, config);
@@ -126,10 +126,14 @@ public static class SimulationEntry
     private static void StartAgent(AgentChannel channel, AgentConfig config)
     {
         CurrentProcess.IsOfProgram = Caller.IsUsers;
+        LabStores.Find = () => NodeAgent.Current.Stores;
         if (config.HasCluster)
         {
-            LabStores.Find = () => NodeAgent.Current.Stores;
             AkkaInjection.Install();
+        }
+        else
+        {
+            AkkaInjection.GuardPersistence();
         }
 
         NodeAgent.Find = () => World.Current.Process.LocalState as NodeAgent;

@@ -28,6 +28,11 @@ internal sealed class WatchedDispatchers : MessageDispatcherConfigurator
         World.Current.Limits?.SetsOwnTimer = method => method.DeclaringType == typeof(HashedWheelTimerScheduler)
             && method.Name.StartsWith("InternalSchedule", StringComparison.Ordinal);
 
+        if (SimulationEntry.Channel.Test is null && NodeAgent.Find() is { HasCluster: false } agent)
+        {
+            agent.LocalSystem = prerequisites.Settings.System;
+        }
+
         // A local actor system has none of the lab's providers, so it is guarded here. Akka creates the default dispatcher before any
         // other, and before any actor.
         if (_dispatcher.Id == Dispatchers.DefaultDispatcherId && !prerequisites.Settings.ProviderClass.Contains("ActorLab.Agent")

@@ -38,6 +38,7 @@ internal sealed class SimulatedMessages : IRecordedHost
         node.Links.Sending += (peer, packet) => Record(_ => packets.Leaves(peer, packet));
         node.Links.Received += (_, packet) => Record(recorder => packets.Arrives(recorder, packet));
         node.Links.Struck = (packet, fate) => Record(recorder => packets.IsStruck(recorder, packet, fate));
+        node.Links.Postpones = log.Holds is null ? null : packets.Postpones;
         node.Journal.Storing = (ids, storing) => Record(_ => _writes.Stores(ids, storing));
         _world.Process.Ended += (_, _) => Record(End);
         log.StepReaders.Add(Read);
@@ -63,7 +64,7 @@ internal sealed class SimulatedMessages : IRecordedHost
     public void Record(Action<MessageRecorder> write)
     {
         using var outside = new HookSwitch.Off();
-        _failure ??= _log.Steps < MaxStepsOfRun ? null : "the record is full";
+        _failure ??= (_log.Holds is null ? _log.Steps : _steps.Count) < MaxStepsOfRun ? null : "the record is full";
         if (_failure is not null)
         {
             return;
@@ -96,8 +97,11 @@ internal sealed class SimulatedMessages : IRecordedHost
         }
 
         _recorder.Runs(line.File, line.Line);
-        var place = _lastTaken[actor.Place.Id];
-        _steps[place] = _steps[place] with { Step = _steps[place].Step with { Source = actor.Handler } };
+        if (_lastTaken.TryGetValue(actor.Place.Id, out var place))
+        {
+            _steps[place] = _steps[place] with { Step = _steps[place].Step with { Source = actor.Handler } };
+        }
+
         return true;
     }
 
@@ -120,17 +124,46 @@ internal sealed class SimulatedMessages : IRecordedHost
         {
             // The run's cause is the better one where it agrees, since it has the calls since that hop too.
             var cause = (_world.Cause?.Hop ?? 0) == hop.Cause ? _world.Cause : _log.MessageOf(hop.Cause);
-            message = _log.Add(new Act(ActKind.Message, "", cause) { Hop = hop.Id });
             promise = MessageRecorder.PromiseIn(hop, Telling.To, Telling.Sender);
+            message = _log.Add(new Act(ActKind.Message, "", cause) { Hop = hop.Id, Lane = LaneOf(hop, promise) });
+            NoticeForPlayer(hop, message);
         }
         else if (step.What == HopEvent.Taken)
         {
             _lastTaken[step.Actor.Id] = _steps.Count;
         }
 
+        if (_log.StepsToHalt is not null && StepKinds.IsHalt(step))
+        {
+            _log.CountHalt();
+        }
+
         _writes.Notice(step);
         var source = Lines.Of(step, isOfOperation: message?.Operation is not null) ?? step.Source;
         _steps.Add(new OutgoingStep(step with { Source = source }, Packet: 0, IsNotice: false) { Promise = promise, Order = ++_log.Steps });
+    }
+
+    /// <summary>Akka keeps the order from one actor to one other. Each Ask is a receiver of its own.</summary>
+    private string? LaneOf(Hop hop, string? promise) => _log.Holds is not null && hop.Is(HopTraits.Remote)
+        ? $"{Node} {hop.From.Id} {hop.To.Node} {hop.To.Path} {(hop.Is(HopTraits.Question) ? "" : promise)}"
+        : null;
+
+    private void NoticeForPlayer(Hop hop, Act message)
+    {
+        if (_log.Holds is not { } holds || !hop.Is(HopTraits.Own))
+        {
+            return;
+        }
+
+        if (message.Operation is { FirstHop: 0 } operation)
+        {
+            operation.FirstHop = hop.Id;
+        }
+
+        if (hop.Is(HopTraits.Remote))
+        {
+            holds.Sends(hop.Id, hop.Message.Type, Node, hop.To.Node);
+        }
     }
 
     private void End(MessageRecorder recorder)
@@ -143,6 +176,12 @@ internal sealed class SimulatedMessages : IRecordedHost
     {
         _recorder.Flush();
         var (steps, places) = StepOutbox.InWords([.. _steps]);
+        if (_log.Holds is not null)
+        {
+            _steps.Clear();
+            _lastTaken.Clear();
+        }
+
         var shifted = Array.ConvertAll(steps, step => step with { At = step.At - began });
         return AgentJson.Write(new NodeSteps(Node, _node.Config.Incarnation, Skipped: 0, Now - began, shifted, places, _failure));
     }

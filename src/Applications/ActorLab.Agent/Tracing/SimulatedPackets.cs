@@ -18,6 +18,30 @@ internal sealed class SimulatedPackets(SimulatedMessages host, ActLog log)
         }
     }
 
+    /// <inheritdoc cref="PeerLinks.Postpones"/>
+    public bool Postpones(ReadOnlyMemory<byte> packet, Action deliver)
+    {
+        var key = HookSwitch.Outside(() => KeyOf(host.Node, packet));
+        if (Remove(key) is not { } sent)
+        {
+            return false;
+        }
+
+        var isTaken = log.Holds!.Takes(sent.Message, () =>
+        {
+            PutBack();
+            deliver();
+        });
+        if (!isTaken)
+        {
+            PutBack();
+        }
+
+        return isTaken;
+
+        void PutBack() => log.InFlight[key] = [sent, .. log.InFlight.GetValueOrDefault(key) ?? []];
+    }
+
     public void Arrives(MessageRecorder recorder, ReadOnlyMemory<byte> packet)
     {
         if (Take(recorder, packet) is { } hop)
@@ -48,17 +72,32 @@ internal sealed class SimulatedPackets(SimulatedMessages host, ActLog log)
         return (receiver, hash.ToHashCode());
     }
 
-    /// <returns>This process's stand-in for the sender's hop; null if the packet has no message that was recorded.</returns>
-    private Hop? Take(MessageRecorder recorder, ReadOnlyMemory<byte> packet)
+    private (Act Message, bool IsOwn)? Remove((string Node, int Packet) key)
     {
-        if (log.InFlight.GetValueOrDefault(KeyOf(host.Node, packet)) is not [_, ..] equal)
+        if (log.InFlight.GetValueOrDefault(key) is not [_, ..] equal)
         {
             return null;
         }
 
         var place = Math.Max(0, equal.FindIndex(sent => World.Current.Now - sent.Message.At < UsualTrip));
-        var (message, isOwn) = equal[place];
+        var found = equal[place];
         equal.RemoveAt(place);
+        if (equal.Count == 0)
+        {
+            log.InFlight.Remove(key);
+        }
+
+        return found;
+    }
+
+    /// <returns>This process's stand-in for the sender's hop; null if the packet has no message that was recorded.</returns>
+    private Hop? Take(MessageRecorder recorder, ReadOnlyMemory<byte> packet)
+    {
+        if (Remove(KeyOf(host.Node, packet)) is not var (message, isOwn))
+        {
+            return null;
+        }
+
         var traits = isOwn ? HopTraits.Remote | HopTraits.Own : HopTraits.Remote;
         return new Hop(message.Hop, 0, host.Now, recorder.CodeOn(message.Node), recorder.CodeOn(host.Node), Glimpse.Unread, traits);
     }

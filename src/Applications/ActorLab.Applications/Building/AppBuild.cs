@@ -207,6 +207,8 @@ public sealed partial record AppBuild(string Library, bool IsDescription)
     private static string FirstError(string[] lines)
     {
         var line = lines.FirstOrDefault(line => line.Contains(": error ", StringComparison.Ordinal))
+            ?? lines.Where(line => line.StartsWith("global.json file: ", StringComparison.Ordinal))
+                .Select(line => $"the .NET SDK that {line["global.json file: ".Length..]} asks for is not installed").FirstOrDefault()
             ?? lines.FirstOrDefault() ?? "no output";
         var message = line.EndsWith("proj]", StringComparison.Ordinal) ? line[..line.LastIndexOf(" [")] : line;
         return SafeText.Shorten(message.TrimEnd('.'), 500);

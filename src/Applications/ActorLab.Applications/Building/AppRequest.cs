@@ -11,6 +11,7 @@ public sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     public const string LoadAfresh = "--load-afresh";
     public const string Preempt = "--preempt";
     public const string Redis = "--redis";
+    public const string NoCluster = "--no-cluster";
     public const string FailOnAkkaGaps = "--fail-on-akka-gaps";
 
     /// <summary>For the command line of every node.</summary>
@@ -55,6 +56,10 @@ public sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
     /// <summary>Whether a simulation has a Redis of its own, even if no description asks for one.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool UsesRedis { get; init; }
+
+    /// <summary>Whether a simulated program forms no cluster, although it has the package.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasNoCluster { get; init; }
 
     /// <summary>What every database of the lab's PostgreSQL begins with; null for nothing.</summary>
     public string? SqlFile { get; init; }
@@ -122,6 +127,7 @@ public sealed record AppRequest(IReadOnlyList<string> Apps) : IUserCode
         .. UsesPostgres ? new[] { "--store", "postgres" } : [],
         .. SqlFile is null ? [] : new[] { "--sql", SqlFile },
         .. UsesRedis ? new[] { Redis } : [],
+        .. HasNoCluster ? new[] { NoCluster } : [],
         .. LoadsAfresh ? new[] { LoadAfresh } : [],
         .. Preempted is null ? [] : new[] { Preempt, string.Join(',', Preempted) },
     ];

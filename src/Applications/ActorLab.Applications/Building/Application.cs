@@ -36,7 +36,7 @@ public sealed partial record Application(string Name, AppRequest Request, IReadO
     /// <summary>The program of its private Redis, once a simulation has made that; otherwise null.</summary>
     public ProgramManifest? Redis { get; init; }
 
-    /// <summary>False for a description whose programs do not use Akka.NET.</summary>
+    /// <summary>False if its programs do not use Akka.Cluster.</summary>
     public bool HasCluster { get; init; } = true;
 
     /// <inheritdoc cref="AppManifest.HasSetUp"/>
@@ -79,7 +79,8 @@ public sealed partial record Application(string Name, AppRequest Request, IReadO
             var built = await building.ConfigureAwait(false);
             if (request.Subject is Subject.Tests || (type is null && !built.IsDescription))
             {
-                programs.Add(new ProgramManifest(built.Library, count ?? (request.Apps.Count == 1 ? UsualNodes : 1), roles, [], []));
+                var usual = request.Apps.Count == 1 && FormsCluster(built.Library) ? UsualNodes : 1;
+                programs.Add(new ProgramManifest(built.Library, count ?? usual, roles, [], []));
                 continue;
             }
 
@@ -123,8 +124,7 @@ public sealed partial record Application(string Name, AppRequest Request, IReadO
                 : request.UsesRedis ? RedisUse.Replicated
                 : RedisUse.None,
             HasSetUp = described?.Manifest.HasSetUp == true,
-            HasCluster = (described is null && request.Draft is null)
-                || programs.Exists(one => AppBuild.HasAssembly(one.Path, "Akka")),
+            HasCluster = programs.Exists(one => FormsCluster(one.Path)),
             HasDiscovery = !request.ForcesSeeds && programs.TrueForAll(one => AppBuild.HasAssembly(one.Path, "Akka.Management")),
             Demands = described?.Manifest.Demands ?? new(),
         };
@@ -138,6 +138,9 @@ public sealed partial record Application(string Name, AppRequest Request, IReadO
         return request.UpgradeFrom is not { } older
             ? application
             : application with { Older = await application.OlderBuild(older, nodes, progress, stopped).ConfigureAwait(false) };
+
+        bool FormsCluster(string library) =>
+            request.Subject is Subject.Tests || (!request.HasNoCluster && AppBuild.HasAssembly(library, "Akka.Cluster"));
     }
 
     /// <summary>Like <see cref="Of"/>, for real processes.</summary>
@@ -160,6 +163,9 @@ public sealed partial record Application(string Name, AppRequest Request, IReadO
             AppConfinement.Require(application.Allowed);
         }
 
+        // On processes, the agent refuses any other program without a cluster, and says what it lacks.
+        var isPlainService = application.Description is not null && !application.Nodes.Any(one => AppBuild.HasAssembly(one.Path, "Akka"));
+        application = application with { HasCluster = !isPlainService };
         return application.Services is [var host, ..]
             ? throw new BadInput(
                 $"{application.Name} has the service {host}, and real processes would reach the real one: use lab simulate.")

@@ -8,7 +8,7 @@ namespace ActorLab.Applications;
 /// The SDK's C# compiler as a child of the lab, for a command that builds again and again. Most of a small build is the start of a
 /// compiler. The usual server would outlive the lab.
 /// </summary>
-internal sealed class CompilerServer : IDisposable
+public sealed class CompilerServer : IDisposable
 {
     /// <summary>MSBuild's variable for the name of a compiler server.</summary>
     private const string NameVariable = "SharedCompilationId";

@@ -55,7 +55,7 @@ internal sealed partial class StartAdvice(Application application, string node, 
     private string? OfDatabase()
     {
         var request = application.Request;
-        var lacksServer = Refused.Any(address => address.EndsWith(":5432", StringComparison.Ordinal))
+        var lacksServer = Refused.Any(PostgresAddress.IsUsual)
             || (Has("Npgsql.NpgsqlException") && Has("System.Net.Sockets.SocketException"));
         if (lacksServer && !(IsSimulated && request.UsesPostgres))
         {

@@ -37,7 +37,7 @@ public sealed class AppWorkload(Application application) : IWorkload
     public Seq<ScheduledOperation>? Script { get; init; }
 
     /// <summary>A key for which this is true is only read: see <see cref="AppWatch.IsInDoubt"/>.</summary>
-    public Func<string, bool> IsInDoubt { get; init; } = _ => false;
+    public Func<string, bool> IsInDoubt { get; set; } = _ => false;
 
     /// <summary>Gives the client that sends an operation in the place of the one that it was drawn for, as a load balancer may.</summary>
     public Func<Address, Address> Route { get; init; } = client => client;

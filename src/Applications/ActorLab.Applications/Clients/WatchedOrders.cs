@@ -1,6 +1,8 @@
 using System.Text.Json.Nodes;
 using ActorLab.Agent;
 using ActorLab.Checking;
+using ActorLab.Controller;
+using ActorLab.Core;
 using ActorLab.Inspection;
 using ActorLab.Workbench;
 
@@ -9,6 +11,48 @@ namespace ActorLab.Applications;
 /// <summary>Puts the operations of a description in the terms of an <see cref="AppWatch"/>, which checks counters and sets.</summary>
 public static class WatchedOrders
 {
+    public const string WholeHistory = "Whole History";
+
+    /// <summary>To have seen nothing wrong is no evidence that the program is right.</summary>
+    public static RunFinding NoFailureSeen => new("No Failures", Basis.Nodes, VerdictKind.NotJudged, "None was seen so far.")
+    {
+        Claim = "No process crashes, no actor fails again and again, and every message can be serialized.",
+    };
+
+    /// <summary>Tells a watch that an operation begins.</summary>
+    /// <returns>What must be told of its answer; null for the lab's own probes.</returns>
+    public static Action<NodeAnswer>? Watch(
+        AppWatch watch, IEnumerable<WorkloadManifest> workloads, string node, OperationOrder order, Func<long> now,
+        Action<PendingRequest, Outcome>? ended = null)
+    {
+        if (order.Workload is OperationRunner.Membership or AppDemands.Step)
+        {
+            return null;
+        }
+
+        var pending = watch.Begin(RequestOf(order, node, workloads), now());
+        return answer =>
+        {
+            var reply = answer.Body?["reply"];
+            var isOk = answer.Outcome == Outcome.Ok;
+            var text = isOk ? reply?.ToJsonString() ?? "done" : answer.Sentence;
+            watch.End(pending, now(), answer.Outcome, text, isOk ? ReplyTo(pending.Request, reply) : null);
+            ended?.Invoke(pending, answer.Outcome);
+        };
+    }
+
+    /// <summary>The findings on a whole history, on the clock of a running lab.</summary>
+    public static List<RunFinding> VerdictsOf(RunResult result, long now)
+    {
+        List<RunFinding> verdicts = [.. result.Findings.Select(finding => finding with { At = (finding.At + result.Began) ?? now })];
+        if (result.Verdict == VerdictKind.Undecided && !verdicts.Exists(verdict => verdict.Verdict == VerdictKind.Undecided))
+        {
+            verdicts.Add(new RunFinding("Evidence", Basis.Clients, VerdictKind.Undecided, result.Sentence));
+        }
+
+        return verdicts;
+    }
+
     public static WatchedRequest RequestOf(OperationOrder order, string node, IEnumerable<WorkloadManifest> workloads)
     {
         var workload = workloads.FirstOrDefault(known => known.Name == order.Workload);

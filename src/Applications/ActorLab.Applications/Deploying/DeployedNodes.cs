@@ -46,6 +46,9 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
         _operator = Application.HasCluster ? RestartStuck(_over.Token) : Task.CompletedTask;
     }
 
+    /// <summary>Told what the nodes' checks have said, each time that the runner asks them.</summary>
+    public event Action<Seq<RunFinding>>? Judged;
+
     public Application Application => _hosts.Application;
 
     public AgentReports Reports => _hosts.Reports;
@@ -138,6 +141,7 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
             findings.Add(new(AkkaGaps.Name, Basis.Actors, VerdictKind.Violated, gap.Sentence) { At = gap.At, Actor = gap.Actor });
         }
 
+        Judged?.Invoke([.. findings]);
         return [.. findings];
     }
 

@@ -36,13 +36,17 @@ public sealed class Describer(AppRequest request, Action<string> remark, Cancell
         var (draft, survey) = await TryInTurn(compositions).ConfigureAwait(false);
         stopped.ThrowIfCancellationRequested();
         var shown = UsersRepository.Shown(file);
-        var command = string.Join(' ', draft.RequestFor(shown).Words().Select(ShellWord.Of).Prepend("lab simulate").Append("--runs 20"));
+        var command = CommandOf(draft.RequestFor(shown));
         DescriptionFile.Write(file, new DescriptionText(draft, survey, file).Write(command));
 
         // This shows that it compiles, and the first simulation finds it built.
         await AppBuild.Of(shown, remark, stopped, isTest: false, _compiler).ConfigureAwait(false);
         return new(shown, command, draft, survey);
     }
+
+    /// <summary>The command that runs a new description.</summary>
+    public static string CommandOf(AppRequest described) =>
+        string.Join(' ', GivenSecrets.Without(described).Words().Select(ShellWord.Of).Prepend("lab simulate").Append("--runs 20"));
 
     /// <summary>A route may have been made of a secret setting, as that of a webhook is.</summary>
     private static Tried WithoutSecret(Tried tried) =>

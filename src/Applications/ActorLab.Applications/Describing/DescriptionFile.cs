@@ -13,7 +13,12 @@ internal static class DescriptionFile
     /// <param name="named">The first path that the user has named.</param>
     /// <returns>A full path.</returns>
     /// <exception cref="BadInput">It cannot go there.</exception>
-    public static string PathFor(string? given, string named)
+    public static string PathFor(string? given, string named) =>
+        Place(given, named, suffix: "") is var file && IsTaken(file) ? throw Exists(file) : file;
+
+    private static bool IsTaken(string file) => Path.Exists(file) || new FileInfo(file).LinkTarget is not null;
+
+    private static string Place(string? given, string named, string suffix)
     {
         if (given is not null && Path.GetExtension(given) != ".cs")
         {
@@ -23,15 +28,19 @@ internal static class DescriptionFile
         var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(named));
         var name = UsersRepository.IsProject(full) ? Path.GetFileNameWithoutExtension(full)
             : Path.GetFileName(Directory.Exists(full) ? full : Path.GetDirectoryName(full)!);
-        var file = Path.GetFullPath(given ?? $"{CSharpText.Identifier(name)}.cs");
+        var file = Path.GetFullPath(given ?? $"{CSharpText.Identifier(name)}{suffix}.cs");
         if (ProjectAround(file) is { } project)
         {
             file = given is null ? Path.GetFullPath(Path.Combine(Hidden, Path.GetFileName(file)))
                 : throw new BadInput($"{Path.GetFileName(project)} would compile {Shown(file)} too: choose a folder outside it.");
         }
 
-        return Path.Exists(file) || new FileInfo(file).LinkTarget is not null ? throw Exists(file) : file;
+        return file;
     }
+
+    /// <summary>The usual place, with a number in the name if a file is there.</summary>
+    public static string FreePathFor(string named) => Enumerable.Range(1, int.MaxValue)
+        .Select(number => Place(given: null, named, suffix: number == 1 ? "" : $"{number}")).First(file => !IsTaken(file));
 
     /// <exception cref="BadInput">The file has appeared meanwhile, or cannot be written.</exception>
     public static void Write(string file, string text)

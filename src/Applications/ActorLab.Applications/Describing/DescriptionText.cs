@@ -11,6 +11,9 @@ public sealed class DescriptionText(Draft draft, Survey survey, string file)
 {
     public const string Example = "NothingIsLost";
 
+    /// <summary>False if a person has written the requests.</summary>
+    public bool AreMadeUp { get; init; } = true;
+
     private bool HasSeveralPrograms => draft.Groups.DistinctBy(group => group.Library).Count() > 1;
 
     private List<Tried> Kept => [.. survey.Guesses.Where(one => one.IsKept())];
@@ -101,7 +104,8 @@ public sealed class DescriptionText(Draft draft, Survey survey, string file)
     {
         if (Kept.Count > 0)
         {
-            yield return "// The arguments are made up. Any answer counts, also a 404: these keep the application busy, and check no data.";
+            var origin = AreMadeUp ? "The arguments are made up." : "You have sent these.";
+            yield return $"// {origin} Any answer counts, also a 404: these keep the application busy, and check no data.";
         }
 
         foreach (var (program, guess) in Kept)

@@ -1,5 +1,4 @@
 using ActorLab.Agent;
-using ActorLab.Console;
 
 namespace ActorLab.Applications;
 
@@ -40,6 +39,7 @@ public sealed class Draft
 
     private readonly Composition _composition;
     private readonly ProgramSettings _settings;
+    private readonly bool _hasNoCluster;
     private bool _asksForPostgres;
     private bool _asksForRedis;
     private bool _forcesSeeds;
@@ -47,19 +47,14 @@ public sealed class Draft
     /// <param name="composition">What the repository says.</param>
     /// <param name="libraries">The dll of each of its projects.</param>
     /// <param name="given">What the command line adds for every program.</param>
-    /// <exception cref="BadInput">The lab cannot run these programs.</exception>
     public Draft(Composition composition, IReadOnlyDictionary<string, string> libraries, AppRequest given)
     {
         _composition = composition;
         Notes = [.. composition.Notes];
-        HasCluster = composition.Programs.Exists(one => AppBuild.HasAssembly(libraries[one.Project], "Akka.Cluster"));
+        HasCluster = !given.HasNoCluster
+            && composition.Programs.Exists(one => AppBuild.HasAssembly(libraries[one.Project], "Akka.Cluster"));
+        _hasNoCluster = given.HasNoCluster;
         var programs = composition.Programs.FindAll(one => CanRun(one.Name, libraries[one.Project]));
-        if (programs.Count == 0)
-        {
-            throw new BadInput(
-                $"{composition.Programs[0].Name} uses Akka.NET without Akka.Cluster: test its actors with lab simulate --tests.");
-        }
-
         var counts = CountsOf(programs, libraries);
         var firstNodes = programs
             .SelectMany((one, place) => one.Aliases.Prepend(one.Name).Select(host => (Host: host, Node: $"n{counts[..place].Sum() + 1}")))
@@ -102,6 +97,7 @@ public sealed class Draft
     public AppRequest RequestFor(params string[] apps) => new(apps)
     {
         ForcesSeeds = _forcesSeeds,
+        HasNoCluster = _hasNoCluster,
         UsesPostgres = UsesPostgres,
         SqlFile = UsesPostgres && SqlFile is not null ? UsersRepository.Shown(SqlFile) : null,
     };
@@ -125,7 +121,7 @@ public sealed class Draft
     /// <returns>Whether any was added.</returns>
     public bool TryAddServers(string[] refused)
     {
-        var addsPostgres = !UsesPostgres && refused.Any(address => address.EndsWith(":5432", StringComparison.Ordinal));
+        var addsPostgres = !UsesPostgres && refused.Any(PostgresAddress.IsUsual);
         var addsRedis = !UsesRedis && refused.Any(RedisAddress.IsUsual);
         _asksForPostgres |= addsPostgres;
         _asksForRedis |= addsRedis;
@@ -190,13 +186,13 @@ public sealed class Draft
         }
     }
 
-    /// <summary>Either all nodes are members of one Akka.NET cluster, or none uses Akka.NET.</summary>
+    /// <summary>Either all nodes are members of one Akka.NET cluster, or none is.</summary>
     private bool CanRun(string name, string library)
     {
-        var canRun = HasCluster ? AppBuild.HasAssembly(library, "Akka.Cluster") : !AppBuild.HasAssembly(library, "Akka");
+        var canRun = !HasCluster || AppBuild.HasAssembly(library, "Akka.Cluster");
         if (!canRun)
         {
-            Notes.Add($"{name} is left out, because {(HasCluster ? "it is not a member of the cluster" : "its Akka.NET has no cluster")}.");
+            Notes.Add($"{name} is left out, because it is not a member of the cluster.");
         }
 
         return canRun;

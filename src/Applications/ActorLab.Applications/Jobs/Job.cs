@@ -5,6 +5,8 @@ namespace ActorLab.Applications;
 
 /// <summary>One thing for a worker process to do.</summary>
 [JsonDerivedType(typeof(ListTestsJob), "list")]
+[JsonDerivedType(typeof(OrderJob), "order")]
+[JsonDerivedType(typeof(PlayJob), "play")]
 [JsonDerivedType(typeof(ReloadJob), "reload")]
 [JsonDerivedType(typeof(StormJob), "storm")]
 [JsonDerivedType(typeof(SurveyJob), "survey")]

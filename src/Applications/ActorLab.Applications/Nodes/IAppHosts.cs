@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using ActorLab.Controller;
 using ActorLab.Core;
 
@@ -45,7 +44,7 @@ internal static class SilentNodes
         }
         catch (NodeSilent e)
         {
-            return new NodeAnswer(node.Name, 504, new JsonObject { ["error"] = e.Message });
+            return NodeAnswer.Silent(node.Name, e);
         }
     }
 }

@@ -19,8 +19,6 @@ public sealed class KeptReplay(StormFile file, WorkerPool pool, string root, str
     private readonly ReportOrder _report = new(TestFolder.For(root, "replay", file.Seed), command);
     private readonly ScheduleOptions _schedules = new(file.Strategy, file.MaxStall);
 
-    private StormOptions Options => new(FaultList.None) { Recovery = file.Recovery, Schedules = _schedules };
-
     /// <param name="breakpoint">Null to run it to its end.</param>
     /// <param name="schedules">How many other schedules are tried if the steps have changed.</param>
     public Task<VerdictKind> Run(Breakpoint? breakpoint, int schedules) => file.App.Subject is Subject.Tests { Name: { } test }
@@ -43,7 +41,7 @@ public sealed class KeptReplay(StormFile file, WorkerPool pool, string root, str
     private StormJob StormJob()
     {
         AppFaults.RequireSimulated(file.Storm!.Plan, pool.Source.Application);
-        return new(file.Seed, Options) { Storm = file.Storm, Report = _report };
+        return file.ToJob() with { Report = _report };
     }
 
     private async Task<VerdictKind> RunStorm(Breakpoint? breakpoint, int schedules)
@@ -63,7 +61,7 @@ public sealed class KeptReplay(StormFile file, WorkerPool pool, string root, str
 
         view.Warn($"The faults and operations are the same, but not the steps (the file has {file.TraceHash}): {Changed}. "
             + $"So they get {Counted.Of(schedules, "schedule")}.");
-        var request = new ClusterRequest(file.App, Options with { FixedStorm = file.Storm }, file.Seed, schedules, root)
+        var request = new ClusterRequest(file.App, job.Options with { FixedStorm = file.Storm }, file.Seed, schedules, root)
         {
             Nodes = file.Nodes,
             Threads = Environment.ProcessorCount,

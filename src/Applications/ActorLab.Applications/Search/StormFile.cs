@@ -123,6 +123,10 @@ public sealed record StormFile(
         }
     }
 
+    /// <summary>The run of a file that has a storm.</summary>
+    public StormJob ToJob() =>
+        new(Seed, new StormOptions(FaultList.None) { Recovery = Recovery, Schedules = new(Strategy, MaxStall) }) { Storm = Storm };
+
     private string SaveIn(string folder)
     {
         var path = Path.Combine(folder, Name);

@@ -29,6 +29,12 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
     /// <summary>How the nodes saw each other at the end of a run that failed, if it gets a report.</summary>
     private string? _views;
 
+    /// <summary>Null unless a person plays the run.</summary>
+    public RunPilot? Pilot { get; init; }
+
+    /// <summary>Whether that person chooses the load too, and says when the faults are over.</summary>
+    public bool IsOpenEnded { get; init; }
+
     /// <summary>When the storm began, in microseconds on the world's clock.</summary>
     private long BeganInWorld => run.Began.Ticks / TimeSpan.TicksPerMicrosecond;
 
@@ -58,8 +64,10 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
     {
         run.Hosts.MayLosePower = storm.LosesPower();
         var stageTimes = run.Job.Report?.StageTimes;
-        var cluster = _cluster = new SimulatedCluster(run.Hosts, run.Recording) { IsInspected = stageTimes is not null };
+        var isInspected = stageTimes is not null || Pilot is not null;
+        var cluster = _cluster = new SimulatedCluster(run.Hosts, run.Recording) { IsInspected = isInspected };
         var nodes = new SimulatedRunNodes(cluster);
+        Pilot?.Take(cluster, nodes, IsOpenEnded);
         nodes.Began += () =>
         {
             _began = TraceRing.Now;
@@ -70,12 +78,14 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         var breakers = cluster.Database is null ? TimeSpan.Zero : cluster.Nodes.Max(node => node.Breakers);
         cluster.HasSpares = storm.Deploys();
         _deployed = new DeployedNodes(nodes, patience, recovery ?? RecoveryTime.For(patience, breakers));
-        var plan = AppRuns.Of(_deployed, storm, run.Recording.Aims);
+        var plan = IsOpenEnded ? AppRuns.Of(_deployed, storm) : AppRuns.Of(_deployed, storm, run.Recording.Aims);
+        plan = Pilot?.Steer(plan, _deployed, patience) ?? plan;
         Seq<JudgeOfRun> judges = [.. plan.Judges.Select(Outside)];
         var result = await Runner.Do(plan with { Judges = judges }, _ => { }, CancellationToken.None).ConfigureAwait(false);
         run.World.Log.Mix(result.Sentence);
         result = AppRuns.Explained(_deployed, result);
         _result = result with { CutShort = result.CutShort ?? run.Job.Report?.Doubt };
+        Pilot?.Conclude(_result);
         if (run.Job.Report is not null && _result.Failure is not null)
         {
             _views = cluster.Describe();

@@ -12,6 +12,9 @@ namespace ActorLab.Applications;
 /// <param name="isFull">Whether messages and the actors' lives are kept too.</param>
 internal sealed class RunRecording(bool isFull)
 {
+    /// <summary>The source of a line that a process has printed.</summary>
+    public const string OfConsole = "console";
+
     private const int MaxKept = 200_000;
 
     private readonly List<LogLine> _logs = [];
@@ -19,6 +22,8 @@ internal sealed class RunRecording(bool isFull)
     private readonly Dictionary<(string From, string To, ulong Hash), Queue<RunEvent>> _inFlight = [];
     private readonly List<SqlTransaction> _transactions = [];
     private string _aim = "";
+
+    public event Action<LogLine>? Logged;
 
     public IReadOnlyList<LogLine> Logs => _logs;
 
@@ -82,6 +87,7 @@ internal sealed class RunRecording(bool isFull)
 
     public void Log(LogLine line)
     {
+        Logged?.Invoke(line);
         if (_logs.Count < MaxKept)
         {
             _logs.Add(line);
@@ -92,7 +98,7 @@ internal sealed class RunRecording(bool isFull)
     {
         if (!process.IsDead && !string.IsNullOrWhiteSpace(line))
         {
-            Log(new LogLine(TraceRing.Now, node ?? process.Name, "console", "info", line));
+            Log(new LogLine(TraceRing.Now, node ?? process.Name, OfConsole, "info", line));
         }
     }
 

@@ -110,7 +110,13 @@ internal sealed partial class SimulatedCluster
             { Cause: { } why } => $"{node.Name} ends, because {why}",
             _ => $"{node.Name} {how}",
         });
-        if (!_isUp)
+        HasProgramEnded = Application is { HasCluster: false, Description: null } && code == 0 && !node.IsOrdered
+            && node.ServiceFailure is null && Nodes.All(other => other.Process.IsDead);
+        if (HasProgramEnded)
+        {
+            _world.End(new CannotSimulate($"{Application.Name} has run to its end, so no fault can meet it.{StartAdvice.General}"));
+        }
+        else if (!_isUp)
         {
             _world.End(DoesNotStart(node, $"it {how}{HookSwitch.Outside(() => node.Advice([]).Line)}.{Hints(node, StartAdvice.General)}"));
         }

@@ -57,6 +57,15 @@ internal sealed partial class SimulatedCluster
     /// <inheritdoc cref="AgentChannel.IsInspected"/>
     public bool IsInspected { get; init; }
 
+    /// <summary>Takes each operation with its node, and returns what is told of its answer. Null while nobody watches.</summary>
+    public Func<string, OperationOrder, Action<NodeAnswer>?>? WatchOrder { get; set; }
+
+    /// <inheritdoc cref="AgentChannel.FaultOfWrite"/>
+    public Func<string[], string?>? FaultOfWrite { get; set; }
+
+    /// <summary>Whether it is a program without a cluster or a description, and that has run to its end.</summary>
+    public bool HasProgramEnded { get; private set; }
+
     public SimulatedNetwork Network { get; } = SimulatedNetwork.Current;
 
     public SimulatedDiscovery Discovery { get; } = new();
@@ -147,6 +156,8 @@ internal sealed partial class SimulatedCluster
         {
             ConfigJson = AgentJson.Write(ConfigOf(id, incarnation, program) with { Description = build.Description }),
             IsInspected = IsInspected && Application.HasCluster,
+            HasCluster = Application.HasCluster,
+            FaultOfWrite = FaultOfWrite,
             OnReached = Reached.Add,
             Discover = () => Discovery.LookUp(FaultsFor(id).DiscoveryDelay),
             Services = Services,
@@ -154,7 +165,7 @@ internal sealed partial class SimulatedCluster
             OnPacketReceived = Recording.PacketsTo(name),
             OnEvent = (kind, subject, text) => Hear(process, new AgentEvent(TraceRing.Now, (AgentEventKind)kind, subject, text)),
         };
-        var node = _nodes[name] = new SimulatedNode(channel, incarnation, Application.HasCluster) { Build = build };
+        var node = _nodes[name] = new SimulatedNode(channel, incarnation, Application.HasCluster) { Build = build, Watch = WatchOrder };
         _restarts[name] = (_world.Now, last is { IsOrdered: false, Cause: null } ? _restarts[name].Backoff : new());
         Discovery.Set(name, isListed: true);
         Network.HostNamed(name).IsGone = false;

@@ -48,6 +48,9 @@ internal sealed class SimulatedNode
     /// <summary>The build that it runs.</summary>
     public required Application Build { get; init; }
 
+    /// <inheritdoc cref="SimulatedCluster.WatchOrder"/>
+    public Func<string, OperationOrder, Action<NodeAnswer>?>? Watch { get; init; }
+
     /// <summary>Why the cluster ends it; null unless it does.</summary>
     public string? Cause { get; set; }
 
@@ -85,9 +88,12 @@ internal sealed class SimulatedNode
     /// <exception cref="NodeSilent">It does not answer.</exception>
     public async Task<NodeAnswer> Ask(NodeRequest request, CancellationToken stopped)
     {
+        var told = request.Body is OperationOrder watched ? Watch?.Invoke(Name, watched) : null;
         if (Process.IsDead || Channel.Serve is not { } serve)
         {
-            throw new NodeSilent($"{Name} is not running.") { NeverAsked = true };
+            var down = new NodeSilent($"{Name} is not running.") { NeverAsked = true };
+            told?.Invoke(NodeAnswer.Silent(Name, down) with { Status = NodeAnswer.SurelyNotDone });
+            throw down;
         }
 
         var answer = new TaskCompletionSource<NodeAnswer>();
@@ -112,6 +118,9 @@ internal sealed class SimulatedNode
         finally
         {
             _asked.Remove(answer);
+            told?.Invoke(answer.Task.IsCompletedSuccessfully
+                ? answer.Task.Result
+                : NodeAnswer.Silent(Name, new($"{Name} did not answer.")));
         }
     }
 

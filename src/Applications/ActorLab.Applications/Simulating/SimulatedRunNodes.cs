@@ -32,6 +32,9 @@ internal sealed partial class SimulatedRunNodes : IAppHosts
     /// <summary>The application serves, and the storm's clock starts.</summary>
     public event Action? Began;
 
+    /// <summary>Told each fault and each repair.</summary>
+    public event Action<FaultAction>? Struck;
+
     /// <summary>The hosts that have been started so far.</summary>
     public Set<NodeId> Ids => _cluster.Nodes.Select(node => new NodeId(node.Name)).ToSet();
 
@@ -116,6 +119,7 @@ internal sealed partial class SimulatedRunNodes : IAppHosts
         var changesNothing = (action is FaultAction.Heal && _lastCut is (null or FaultAction.Heal))
             || (action is FaultAction.Resume resumed && _cluster[resumed.Node].Process.Held is null);
         _cluster.Recording.Strikes(changesNothing ? null : action);
+        Struck?.Invoke(action);
         switch (action)
         {
             case FaultAction.Crash crash:
@@ -184,6 +188,12 @@ internal sealed partial class SimulatedRunNodes : IAppHosts
         _cluster.Recording.Heals(_plan != FaultPlan.None with { Version = _plan.Version }
             || _cluster.Nodes.Any(node => !node.IsRunning && !node.IsRetired) || DatabaseFaults?.AreInForce == true
             || _cluster.Redis?.HasTrouble == true);
+        FaultAction[] repairs = [new FaultAction.Heal(), new FaultAction.SetLinks([]), .. _plan.JournalRepairs()];
+        foreach (var repair in repairs.Concat(Ids.Select(node => new FaultAction.Resume(node))))
+        {
+            Struck?.Invoke(repair);
+        }
+
         HealHosts();
         DatabaseFaults?.Clear();
         _lastCut = null;

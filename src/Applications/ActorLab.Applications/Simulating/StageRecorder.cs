@@ -19,10 +19,9 @@ internal sealed class StageRecorder
 
     private readonly World _world = World.Current;
     private readonly TimeSpan _began = World.Current.Now;
-    private readonly Dictionary<(string Node, int Incarnation), long> _cursors = [];
     private readonly List<Sample> _samples = [];
     private readonly Queue<long> _due;
-    private readonly SimulatedCluster _cluster;
+    private readonly NodeSampler _sampler;
     private readonly Func<FaultPlan> _faults;
 
     /// <param name="cluster">Its faults and operations begin now.</param>
@@ -30,7 +29,7 @@ internal sealed class StageRecorder
     /// <param name="times">Of the lines of the trace, in microseconds from now.</param>
     public StageRecorder(SimulatedCluster cluster, Func<FaultPlan> faults, IReadOnlyList<long> times)
     {
-        _cluster = cluster;
+        _sampler = new NodeSampler(cluster);
         _faults = faults;
         var end = times.Append(0).Max();
         var period = Math.Max(PeriodMicros, end / MaxPeriods);
@@ -75,27 +74,8 @@ internal sealed class StageRecorder
 
     private void TakeSample()
     {
-        var nodes = new List<NodeFrame>();
-        var snapshots = new List<JsonNode>();
-        foreach (var node in _cluster.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal))
-        {
-            var process = (node.Name, node.Incarnation);
-            var snapshot = node.IsRunning ? node.Peek("GET", $"akka/snapshot?since={_cursors.GetValueOrDefault(process)}") : null;
-            if (snapshot is not null)
-            {
-                _cursors[process] = (long)snapshot["news"]!["cursor"]!;
-                snapshots.Add(snapshot);
-            }
-
-            nodes.Add(new NodeFrame(node.Name, node switch
-            {
-                { Process.IsDead: true } => NodeState.Down,
-                { IsRunning: false } => NodeState.Paused,
-                _ => snapshot is not null || (bool?)node.Peek("GET", "ready") == true ? NodeState.Running : NodeState.Starting,
-            }));
-        }
-
-        _samples.Add(new Sample(_due.Dequeue(), [.. nodes], snapshots, _faults()));
+        var (nodes, snapshots) = _sampler.Take();
+        _samples.Add(new Sample(_due.Dequeue(), nodes, snapshots, _faults()));
         WaitForNext();
     }
 

@@ -16,7 +16,7 @@ internal sealed record ReportStep(RecordLine Line, int Actor, string Message, Re
 
     public bool IsRequest { get; init; }
 
-    /// <inheritdoc cref="HopWords.IsHalt"/>
+    /// <inheritdoc cref="StepKinds.IsHalt"/>
     public bool IsHalt { get; init; }
 }
 
@@ -83,7 +83,7 @@ internal sealed class ReportMessages
         {
             IsListed = MessageRecord.Is(step, WantedSteps.Own),
             IsRequest = MessageRecord.Is(step, WantedSteps.Requests),
-            IsHalt = HopWords.IsHalt(step),
+            IsHalt = StepKinds.IsHalt(step),
         };
 
     private void Follow(Hop? hop)

@@ -7,7 +7,7 @@ namespace ActorLab.Applications;
 /// <summary>A simulated run's record of messages, merged from those of its processes. Times count from the start of the storm.</summary>
 internal sealed class SimulatedRecord
 {
-    private readonly MergedSteps _merged = new();
+    private readonly SimulatedSteps _merged = new();
     private readonly List<int> _orders = [];
     private readonly string? _remark;
 
@@ -17,29 +17,15 @@ internal sealed class SimulatedRecord
 
     public SimulatedRecord(IReadOnlyList<NodeSteps> processes)
     {
-        var hops = new RecentMap<int, Hop>();
-        var all = from process in processes
-                  let feed = new StepFeed(process.Node, process.Incarnation) { Hops = hops }
-                  let places = process.Places.ToDictionary(place => place.Id)
-                  from step in process.Steps
-                  orderby step.Order
-                  select (feed, places, step);
         var steps = new List<MessageStep>();
-        foreach (var (feed, places, step) in all)
+        foreach (var (step, merged) in _merged.Merge(processes))
         {
-            // A path leads to the actor that lives there at the time of the step, so places are not learned ahead.
-            int[] named = step.New is { } hop ? [hop.From, hop.To, step.Actor] : [step.Actor];
-            _merged.Learn(feed, named.SelectMany(id => WithAncestors(id, places)));
-            _merged.Add(feed, step);
-            foreach (var merged in _merged.Cut())
+            steps.Add(merged);
+            _orders.Add(step.Order);
+            if (merged.What == HopEvent.Sent)
             {
-                steps.Add(merged);
-                _orders.Add(step.Order);
-                if (merged.What == HopEvent.Sent)
-                {
-                    _ids[step.Hop] = merged.Hop!.Id;
-                    _idsInRun[merged.Hop.Id] = step.Hop;
-                }
+                _ids[step.Hop] = merged.Hop!.Id;
+                _idsInRun[merged.Hop.Id] = step.Hop;
             }
         }
 
@@ -82,7 +68,4 @@ internal sealed class SimulatedRecord
             Remark = _remark,
         };
     }
-
-    private static IEnumerable<NodePlace> WithAncestors(int id, Dictionary<int, NodePlace> places) =>
-        id == 0 ? [] : WithAncestors(places[id].Parent, places).Append(places[id]);
 }

@@ -44,6 +44,15 @@ internal static class AppRuns
         return Of(nodes, workload, storm, new Pace(workload.Clients.Count, workload.Clients.Count) { After = storm.Time }, aiming);
     }
 
+    /// <summary>For a person, who sets the load.</summary>
+    public static Run Of(DeployedNodes nodes, Storm storm)
+    {
+        var workload = new AppWorkload(nodes.Application);
+        var run = Of(nodes, workload, storm, new Pace(workload.Clients.Count, workload.Clients.Count), _ => { });
+        nodes.IsCalm = false;
+        return run;
+    }
+
     /// <summary>
     /// Adds what the shard ids, the seed nodes and the program's own requests show, takes what a missing server explains out of the
     /// verdict, and names the builds in a failed upgrade.

@@ -8,6 +8,9 @@ namespace ActorLab.Applications;
 /// <summary>Does the jobs of a worker whose subject is a cluster.</summary>
 internal sealed class StormJobs(JobRunner runner, Application application) : IJobs
 {
+    /// <summary>Longer than a page keeps a run.</summary>
+    private static readonly TimeSpan OpenEnd = TimeSpan.FromHours(6);
+
     private TimeSpan _patience = SimulatedCluster.PatienceWithoutCluster;
     private bool? _hasJournal;
     private bool _hasUpgraded;
@@ -23,11 +26,15 @@ internal sealed class StormJobs(JobRunner runner, Application application) : IJo
         runner.WarmUp((hosts, recording) => StartCluster(hosts, recording, upgrades: false));
     }
 
-    public object Do(Job job) => Do((StormJob)job);
+    public object Do(Job job) => Do((StormJob)job, pilot: null);
 
-    private StormOutcome Do(StormJob job)
+    /// <param name="job">The run.</param>
+    /// <param name="pilot">Null unless a person plays it.</param>
+    public StormOutcome Do(StormJob job, RunPilot? pilot)
     {
-        var storm = job.Storm ?? job.Options.StormOf(job.Seed, application with { MayHaveJournal = _hasJournal != false }, _patience);
+        var isOpenEnded = pilot is not null && job.Storm is null && application.Demands.Scenario.Length == 0;
+        var storm = isOpenEnded ? new Storm(job.Seed, OpenEnd, FaultPlan.None, [], [])
+            : job.Storm ?? job.Options.StormOf(job.Seed, application with { MayHaveJournal = _hasJournal != false }, _patience);
         using var processor = ProcessorClaim.Take(WorkerStart.ProcessorFolder);
         if (storm.Deploys() && application is { Older: not null, Request.LoadsAfresh: false } && !_hasUpgraded)
         {
@@ -39,7 +46,12 @@ internal sealed class StormJobs(JobRunner runner, Application application) : IJo
         var struck = storm.Nodes is { } count ? application.WithFirstNodes(count) : application;
         var request = new TestRequest(application.Name, new Dictionary<string, string>(), job.Seed, storm.Time);
         var run = runner.Prepare(job, struck, job.Options.Schedules.SchedulingOf(job.Seed), request);
-        return runner.Do(run, new ClusterRun(run, storm, _patience, job.Options.Recovery).Do);
+        if (pilot is not null)
+        {
+            run.World.Acts = new ActLog { Holds = new MessageHolds() };
+        }
+
+        return runner.Do(run, new ClusterRun(run, storm, _patience, job.Options.Recovery) { Pilot = pilot, IsOpenEnded = isOpenEnded }.Do);
     }
 
     private async Task StartCluster(SimulatedHosts hosts, RunRecording recording, bool upgrades)

@@ -112,11 +112,9 @@ public sealed class WorkerLauncher : IWorkerSource, IDisposable
         return true;
     }
 
-    public IWorker Start(bool isDebugged = false)
-    {
-        var setup = new WorkerSetup(Application, _scratch.Path, Postgres?.Data, Images);
-        return new WorkerProcess(_dotnet, setup, _copies, RemarkOnce, isDebugged);
-    }
+    public IWorker Start(bool isDebugged = false) => Start(plays: false, isDebugged);
+
+    internal WorkerProcess StartPlayer(bool isDebugged) => Start(plays: true, isDebugged);
 
     /// <summary>Call it after all workers have been disposed of.</summary>
     public void Dispose()
@@ -137,6 +135,12 @@ public sealed class WorkerLauncher : IWorkerSource, IDisposable
                     $"{application.Name} has no package \"{name}\": give {AppRequest.Preempt} the name of a dll beside it, without .dll.");
             }
         }
+    }
+
+    private WorkerProcess Start(bool plays, bool isDebugged)
+    {
+        var setup = new WorkerSetup(Application, _scratch.Path, Postgres?.Data, Images) { Plays = plays };
+        return new WorkerProcess(_dotnet, setup, _copies, RemarkOnce, isDebugged);
     }
 
     private async Task Precompile(CancellationToken stopped)

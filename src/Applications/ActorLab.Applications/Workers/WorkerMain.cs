@@ -20,6 +20,9 @@ internal sealed record WorkerSetup(Application Application, string Scratch, stri
 
     /// <inheritdoc cref="ProcessEnvironment.Dotnet"/>
     public string? Dotnet { get; init; }
+
+    /// <summary>Whether its jobs are runs that a person plays.</summary>
+    public bool Plays { get; init; }
 }
 
 /// <summary>What a worker does for one kind of <see cref="Subject"/>.</summary>
@@ -76,7 +79,8 @@ public static class WorkerMain
             };
             SimulatedSqlite.Install();
             runner = new JobRunner(setup);
-            var jobs = WarmUp(runner, setup.Application);
+            Func<object, Job>? exchange = setup.Plays ? Exchange : null;
+            var jobs = WarmUp(runner, setup.Application, exchange);
             while (true)
             {
                 var job = AgentJson.Read<Job>(lines.Take());
@@ -85,17 +89,25 @@ public static class WorkerMain
                     LoadedProgram.Outdate();
                     Reached.Forget();
                     runner = new JobRunner(setup with { Application = reload.Application });
-                    jobs = WarmUp(runner, reload.Application);
+                    jobs = WarmUp(runner, reload.Application, exchange);
                     continue;
                 }
 
-                if (job is RunJob { Breakpoint: Breakpoint.Debug })
+                if (job is RunJob { Breakpoint: Breakpoint.Debug } or PlayJob { Run.Breakpoint: Breakpoint.Debug })
                 {
                     output.WriteLine($"\n{Remark}waiting for a debugger: attach one to process {Environment.ProcessId}");
                     SpinWait.SpinUntil(() => Debugger.IsAttached);
                 }
 
-                output.WriteLine($"\n{Outcome}{AgentJson.Write(jobs.Do(job))}");
+                Answer(jobs.Do(job));
+            }
+
+            void Answer(object answer) => output.WriteLine($"\n{Outcome}{AgentJson.Write(answer)}");
+
+            Job Exchange(object answer)
+            {
+                Answer(answer);
+                return AgentJson.Read<Job>(lines.Take());
             }
         }
         catch (Exception e) when (e is CannotSimulate or Escaped or BadInput)
@@ -107,10 +119,11 @@ public static class WorkerMain
         }
     }
 
-    private static IJobs WarmUp(JobRunner runner, Application application)
+    private static IJobs WarmUp(JobRunner runner, Application application, Func<object, Job>? exchange)
     {
         Workbench.Secrets.Keep(GivenSecrets.Of(application));
         IJobs jobs = application.Request.Subject is Subject.Tests tests ? new TestJobs(runner, application, tests)
+            : exchange is not null ? new PlayJobs(new StormJobs(runner, application), exchange)
             : application.Request.Draft is not null ? new SurveyJobs(runner)
             : new StormJobs(runner, application);
         jobs.WarmUp();

@@ -47,6 +47,8 @@ internal sealed class WorkerProcess : IWorker
         Send(setup with { ReplacedVariables = WorkerStart.ReplacedBy(start), Dotnet = OwnProgram.DotnetHost() });
     }
 
+    public int Id => _process.Id;
+
     public bool IsSpent { get; private set; }
 
     /// <summary>Has an idle worker load a new build. One that cannot says so at its next job.</summary>
@@ -91,7 +93,7 @@ internal sealed class WorkerProcess : IWorker
     }
 
     /// <summary>The worker counts as spent from here on, until the caller has seen an answer that says otherwise.</summary>
-    private async Task<TAnswer> Ask<TAnswer>(Job job, CancellationToken stopped)
+    public async Task<TAnswer> Ask<TAnswer>(Job job, CancellationToken stopped)
     {
         IsSpent = true;
         Send(job);
@@ -127,6 +129,7 @@ internal sealed class WorkerProcess : IWorker
         var when = job switch
         {
             RunJob run => $"in the run of seed {run.Seed}",
+            PlayJob or OrderJob => "in this run",
             SurveyJob => "while it tried routes and messages",
             _ => "while it listed the tests",
         };

@@ -37,7 +37,11 @@ public sealed record AkkaFrame(
 /// <param name="Replaced">What the lab has put in the place of the program's own settings, a sentence each.</param>
 /// <param name="Reading">The nodes that wait for a line of input.</param>
 /// <param name="Clients">How far the clients of its description are.</param>
-public sealed record ProgramFrame(string[] Replaced, string[] Reading, ClientsPhase Clients);
+public sealed record ProgramFrame(string[] Replaced, string[] Reading, ClientsPhase Clients)
+{
+    /// <summary>The first hop of the last request that the reader has sent; null for none, and in a browser.</summary>
+    public int? TypedHop { get; init; }
+}
 
 public enum ClientsPhase
 {
@@ -68,7 +72,7 @@ public sealed record HeldValue(string? Node, string Part, string Name, string Te
 /// <param name="View">Null while the process is down, and before its first answer.</param>
 public sealed record AkkaNode(string Name, NodeState Life, bool IsStale, NodeSnapshot? View)
 {
-    /// <summary>Whether its program has no cluster, and so never has a view. Only the browser runs such nodes.</summary>
+    /// <summary>Whether its program has no cluster, and so never has a view.</summary>
     public bool IsStandalone { get; init; }
 }
 

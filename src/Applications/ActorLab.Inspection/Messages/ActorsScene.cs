@@ -159,9 +159,9 @@ public sealed class ActorsScene(ActorsState state, IReadOnlyList<MessageStep> re
                 return $"{Core.Counted.Of(held, "message")} {(held == 1 ? "is" : "are")} held. Click one to release it or to drop it.";
             }
 
-            var halts = recent.Where(HopWords.IsHalt).ToList();
+            var halts = recent.Where(StepKinds.IsHalt).ToList();
             var step = halts.FindLast(halt => now - halt.At <= SampleMicros
-                && (HopWords.IsTrouble(halt) || halt.What == HopEvent.Restarted))
+                && (StepKinds.IsTrouble(halt) || halt.What == HopEvent.Restarted))
                 ?? halts.FindLast(halt => halt.Actor.Kind == PlaceKind.Own && shown.Exists(hop => hop.Id == halt.Hop?.Id));
             return step is null ? null : HopWords.SentenceOf(step);
         }

@@ -175,7 +175,7 @@ public sealed class ActorsState
             actor.Awaits = step.What == HopEvent.Awaited ? step : null;
         }
 
-        if (hop is not null && step.What is not (HopEvent.Sent or HopEvent.Taken) && HopWords.IsTrouble(step))
+        if (hop is not null && step.What is not (HopEvent.Sent or HopEvent.Taken) && StepKinds.IsTrouble(step))
         {
             Troubles.Add(step);
             Troubles.RemoveRange(0, Math.Max(0, Troubles.Count - MaxTroubles));

@@ -11,6 +11,10 @@ public sealed record HopPattern(string? Type, string? From, string? To)
     public bool Matches(Hop hop) => (Type is null || Type.Equals(hop.Message.Type, StringComparison.OrdinalIgnoreCase))
         && (From ?? hop.From.Node) == hop.From.Node && (To ?? hop.To.Node) == hop.To.Node;
 
+    /// <summary>Whether it matches all that another one matches.</summary>
+    public bool Covers(HopPattern other) =>
+        (Type ?? other.Type) == other.Type && (From ?? other.From) == other.From && (To ?? other.To) == other.To;
+
     public override string ToString() => $"{Type}{(From is null ? "" : $" --from {From}")}{(To is null ? "" : $" --to {To}")}".Trim();
 }
 

@@ -45,7 +45,7 @@ public sealed record MessageRecord(IReadOnlyList<MessageStep[]> Stretches, Actor
         return which switch
         {
             WantedSteps.Requests => isOwn && step.What == HopEvent.Sent && step.Hop!.Is(HopTraits.Question),
-            WantedSteps.Troubles => isOwn && HopWords.IsTrouble(step),
+            WantedSteps.Troubles => isOwn && StepKinds.IsTrouble(step),
             WantedSteps.Akka when !isOwn => step.What is HopEvent.Sent or HopEvent.Lost,
             _ => isOwn && step.What is not (HopEvent.Arrived or HopEvent.Taken or HopEvent.Flowed),
         };

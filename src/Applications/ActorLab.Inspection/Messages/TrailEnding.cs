@@ -34,7 +34,7 @@ internal sealed class TrailEnding(RequestTrail trail, Whereabouts whereabouts)
             .Where(end => end.Sentence is not null).ToList();
         var reasons = string.Join(' ', stuck.Take(MaxReasons).Reverse().Select(end => end.Sentence));
         var more = trail.IsCutShort ? " It has caused more messages than are followed." : "";
-        var tone = trail.GaveUp is not null || stuck.Exists(end => IsTrouble(end.Step)) ? Tone.Bad : Tone.Warn;
+        var tone = trail.GaveUp is not null || stuck.Exists(end => StepKinds.IsTrouble(end.Step)) ? Tone.Bad : Tone.Warn;
         if (!first.Is(HopTraits.Question))
         {
             if (stuck.Count == 0 && trail.IsCutShort)

@@ -43,7 +43,7 @@ internal sealed class Whereabouts(MessageRecord record)
     }
 
     /// <returns>Null if the message has been dealt with.</returns>
-    public string? SentenceOf(MessageStep last) => last.What is HopEvent.Held or HopEvent.Unseen || IsTrouble(last)
+    public string? SentenceOf(MessageStep last) => last.What is HopEvent.Held or HopEvent.Unseen || StepKinds.IsTrouble(last)
         ? HopWords.SentenceOf(last)
         : WhereStuck(last, LabelOf(last.Hop!)) is { } clause ? $"{clause}." : null;
 

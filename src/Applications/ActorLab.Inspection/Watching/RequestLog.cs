@@ -2,6 +2,9 @@ using ActorLab.Core;
 
 namespace ActorLab.Inspection;
 
+/// <inheritdoc cref="RequestLog"/>
+public sealed record RequestTotals(long Answered, long Lost, long OutageSeconds, string? Summary);
+
 /// <summary>How the users' requests have ended: in total, over the last minutes, and the last few one by one.</summary>
 public sealed class RequestLog
 {
@@ -30,6 +33,8 @@ public sealed class RequestLog
     public string? Summary => Answered + Lost == 0
         ? null
         : $"{Counted.Of(Answered, "request")} answered and {Lost:N0} lost, with {OutageSeconds:N0} s of outage.";
+
+    public RequestTotals Totals => new(Answered, Lost, OutageSeconds, Summary);
 
     /// <summary>The newest first.</summary>
     public LoggedOperation[] Last => [.. _last.Reverse()];

@@ -124,6 +124,20 @@ internal static class ProcessHooks
     [Hook("System.Console", "OpenStandardInput()", assembly: "System.Console")]
     public static Stream OpenInput() => new Terminal.SilentInput();
 
+    [Hook("System.Console", "ReadKey()", assembly: "System.Console")]
+    public static ConsoleKeyInfo AwaitKey() => AwaitHiddenKey(isHidden: false);
+
+    /// <summary>Nobody types, so it waits forever, as <c>ReadLine</c> does.</summary>
+    [Hook("System.Console", "ReadKey(Boolean)", assembly: "System.Console")]
+    public static ConsoleKeyInfo AwaitHiddenKey(bool isHidden)
+    {
+        Console.In.Read();
+        return default;
+    }
+
+    [Hook("System.Console", "get_KeyAvailable()", assembly: "System.Console")]
+    public static bool HasKey() => false;
+
     [Hook(Signals, "Create(PosixSignal,Action`1)")]
     public static PosixSignalRegistration AddSignalHandler(PosixSignal signal, Action<PosixSignalContext> handler)
     {

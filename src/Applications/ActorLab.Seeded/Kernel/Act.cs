@@ -100,6 +100,12 @@ public sealed class Act(ActKind kind, string text, Act? cause = null)
     /// <summary>The id of the hop that it stands for, or else of the last one that has led to it; 0 if none has.</summary>
     public int Hop { get; init; } = cause?.Hop ?? 0;
 
+    /// <summary>Of a message between nodes: equal for those whose order Akka keeps.</summary>
+    public string? Lane { get; init; }
+
+    /// <summary>Of an operation: the first hop of the program's that it has led to; 0 while there is none.</summary>
+    public int FirstHop { get; set; }
+
     /// <summary>The operation that has led to it; null if none has.</summary>
     public Act? Operation => kind == ActKind.Operation ? this : _operation;
 

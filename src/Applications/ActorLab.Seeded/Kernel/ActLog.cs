@@ -9,6 +9,7 @@ public sealed class ActLog
 
     /// <summary>By the ids of their hops.</summary>
     private readonly Dictionary<int, Act> _messages = [];
+    private int _lastForgotten;
     private int _lastHop;
 
     /// <summary>In their order, without those that stand for hops.</summary>
@@ -26,8 +27,40 @@ public sealed class ActLog
     /// <summary>From this time on, the first handler of the user's stops in the debugger. Null for none.</summary>
     public TimeSpan? BreaksAt { get; set; }
 
+    /// <summary>Null unless a person plays the run. Then each reader gives only the steps since its last call.</summary>
+    public MessageHolds? Holds { get; init; }
+
+    /// <summary>After this many more steps of a program, the world's breakpoint is reached at once. Null for no such limit.</summary>
+    public int? StepsToHalt { get; set; }
+
+    public Act? LastOperation { get; private set; }
+
+    /// <summary>The record has a step at which "Next message" halts.</summary>
+    public void CountHalt()
+    {
+        if (StepsToHalt > 0 && --StepsToHalt == 0 && World.Current.Breakpoint is var (_, reached))
+        {
+            World.Current.Breakpoint = (TimeSpan.Zero, reached);
+        }
+    }
+
+    /// <summary>A played run has no report, and may go on for hours. So it keeps only the hops that can still be causes.</summary>
+    public void ForgetOld()
+    {
+        _all.Clear();
+        while (_lastForgotten < _lastHop - MaxKept)
+        {
+            _messages.Remove(++_lastForgotten);
+        }
+    }
+
     public Act Add(Act act)
     {
+        if (act.Kind == ActKind.Operation)
+        {
+            LastOperation = act;
+        }
+
         if (act.Kind == ActKind.Message)
         {
             _messages[act.Hop] = act;

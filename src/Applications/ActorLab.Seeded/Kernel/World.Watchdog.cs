@@ -12,6 +12,7 @@ public sealed partial class World
     private static readonly TimeSpan IdleCpu = TimeSpan.FromMilliseconds(15);
 
     private volatile bool _waitsOutside;
+    private volatile bool _standsStill;
 
     /// <summary>Receives the sentence that explains the death of the real process, should it die now.</summary>
     public static Action<string>? LastWords { get; set; }
@@ -39,6 +40,20 @@ public sealed partial class World
         }
     }
 
+    /// <summary>Waits for a person, at a breakpoint. No limit counts that time.</summary>
+    public T StandStill<T>(Func<T> wait)
+    {
+        _standsStill = true;
+        try
+        {
+            return HookSwitch.Outside(wait);
+        }
+        finally
+        {
+            _standsStill = false;
+        }
+    }
+
     /// <returns>Null when the run is over. Otherwise it is stuck, and this says where.</returns>
     private Escaped? Watch()
     {
@@ -47,8 +62,9 @@ public sealed partial class World
         var second = 0;
         while (!_finished.Wait(TimeSpan.FromSeconds(1)))
         {
-            if (IsLoading)
+            if (IsLoading || _standsStill)
             {
+                second = _standsStill ? 0 : second; // A person may play a run for any time.
                 continue;
             }
 

@@ -11,6 +11,12 @@ public sealed class AgentChannel(SimulatedProcess process)
     /// <summary>For a node: the agent's settings.</summary>
     public string ConfigJson { get; init; } = "";
 
+    /// <summary>Whether it is a node whose program forms a cluster.</summary>
+    public bool HasCluster { get; init; }
+
+    /// <summary>Asked with the persistence ids of each write. Gives the JSON of a fault that strikes only that write, or null.</summary>
+    public Func<string[], string?>? FaultOfWrite { get; init; }
+
     /// <summary>Whether the inspector keeps its history, for the stage of a report.</summary>
     public bool IsInspected { get; init; }
 

@@ -5,26 +5,6 @@ using Akka.Actor;
 
 namespace ActorLab.BrowserCluster;
 
-/// <summary>The part of the record that leads to one moment. Its steps and actors go when the page forgets it.</summary>
-public sealed class MessageStretch(MessageStep[] steps, ActorsState after, AkkaLogLine[] printed)
-{
-    public MessageStep[] Steps { get; private set; } = steps;
-
-    /// <summary>Null once it is forgotten.</summary>
-    public ActorsState? After { get; private set; } = after;
-
-    /// <summary>What the program has printed or logged.</summary>
-    public AkkaLogLine[] Printed { get; private set; } = printed;
-
-    public void ForgetSteps()
-    {
-        Steps = [];
-        After = null;
-    }
-
-    public void ForgetPrinted() => Printed = [];
-}
-
 /// <summary>Records the messages of one <see cref="LiveCluster"/>.</summary>
 public sealed class ClusterMessages : IRecordedHost
 {
@@ -75,7 +55,7 @@ public sealed class ClusterMessages : IRecordedHost
     }
 
     /// <summary>Runs the nodes until a deadline.</summary>
-    /// <param name="count">They halt earlier, at so many steps of <see cref="HopWords.IsHalt"/>; null for no such limit.</param>
+    /// <param name="count">They halt earlier, at so many steps of <see cref="StepKinds.IsHalt"/>; null for no such limit.</param>
     /// <param name="deadline">The time of the next regular moment.</param>
     /// <returns>Whether they have halted at that step.</returns>
     public bool RunUntilHalt(int? count, TimeSpan deadline)
@@ -130,7 +110,7 @@ public sealed class ClusterMessages : IRecordedHost
             Faults.Notice(step);
         }
 
-        if (HopWords.IsHalt(step))
+        if (StepKinds.IsHalt(step))
         {
             Halts++;
         }

@@ -8,7 +8,7 @@ namespace ActorLab.BrowserCluster;
 /// <summary>What a run starts from. Links store its JSON.</summary>
 public sealed record ClusterSetup(long Seed, int Nodes, int Accounts, int Rate, string? Hocon)
 {
-    public const string Name = "akka";
+    public const string Name = PlayedRun.Name;
 
     public static readonly SettingFrame[] Parameters =
     [

@@ -7,7 +7,7 @@ using Akka.Actor;
 namespace ActorLab.BrowserCluster;
 
 // Applies and records faults. Nothing waits: the stage shows what follows.
-public sealed partial class LiveCluster : IFaultHost
+public sealed partial class LiveCluster
 {
     public static readonly TimeSpan StopsWithin = TimeSpan.FromSeconds(30);
 
@@ -15,7 +15,8 @@ public sealed partial class LiveCluster : IFaultHost
 
     public FaultRecord Record { get; } = new();
 
-    /// <summary>How many rules for links have been added.</summary>
+    public IMessageFaults MessageFaults => Messages.Faults;
+
     public int LastRule { get; private set; }
 
     /// <summary>Whether the reader or a scenario has injected any fault.</summary>

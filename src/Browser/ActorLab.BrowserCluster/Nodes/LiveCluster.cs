@@ -7,7 +7,7 @@ using ActorLab.Workbench;
 namespace ActorLab.BrowserCluster;
 
 /// <summary>The nodes of one run, with their faults and judges. It only goes forward, and a new one ends it.</summary>
-public sealed partial class LiveCluster
+public sealed partial class LiveCluster : IPlayedNodes
 {
     private static readonly TimeSpan StartsWithin = TimeSpan.FromMilliseconds(400);
 
@@ -59,7 +59,8 @@ public sealed partial class LiveCluster
 
     public NodeJudges Judges { get; } = new();
 
-    /// <summary>The commands that have not ended yet.</summary>
+    public IInspectedNodes Inspected => new InProcessNodes(node => this[node].View);
+
     public List<Playground.Reply> Waiting { get; } = [];
 
     public ClusterWatch Inspector { get; } = new() { ClockOffset = _ => 0 };
@@ -98,7 +99,23 @@ public sealed partial class LiveCluster
             ?? throw new NotSupportedException($"A page runs at most {NodeAddresses.MaxNodes} actor systems with remoting."),
         host);
 
-    /// <summary>Reads the nodes, and tells the judges and the application. A replay must look at the same times.</summary>
+    public Sight See(AkkaFrame? beforeHalt)
+    {
+        var akka = beforeHalt is null
+            ? Look()
+            : beforeHalt with { Now = Reported.Now, OwnLog = beforeHalt.OwnLog is null ? null : Log?.Lines };
+        var requests = Application.Users.Requests;
+        return new Sight(akka, Messages.Cut(), Application.Verdicts(akka.Now), requests.Totals, Loop.TraceHash)
+        {
+            Rate = Application.HasClients ? Setup.Rate : null,
+            Periods = requests.Periods,
+            Operations = requests.Last,
+            Ending = Application.Ending,
+            ExitCode = Application.ExitCode,
+        };
+    }
+
+    /// <summary>Reads the nodes, and tells the judges and the application.</summary>
     public AkkaFrame Look()
     {
         var living = Nodes.Where(node => !node.Process.IsDead).ToList();

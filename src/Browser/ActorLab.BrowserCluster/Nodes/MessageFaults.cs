@@ -8,7 +8,7 @@ namespace ActorLab.BrowserCluster;
 /// Holds and drops single messages between nodes, and strikes single writes. A message is stopped as it reaches its node, so remoting and
 /// its heartbeats notice nothing. Whatever Akka would deliver after a held message waits behind it.
 /// </summary>
-public sealed class MessageFaults(LiveCluster cluster, ClusterMessages messages)
+public sealed class MessageFaults(LiveCluster cluster, ClusterMessages messages) : IMessageFaults
 {
     private const int MaxParked = 10_000;
 
@@ -29,10 +29,13 @@ public sealed class MessageFaults(LiveCluster cluster, ClusterMessages messages)
     /// <summary>Whether <see cref="Notice"/> has anything to do.</summary>
     public bool NeedsSteps => _rules.Count + _held.Count + _parked.Count > 0;
 
+    public List<RemoteHop> UnderWay => messages.State.Remote;
+
     private TimeSpan WriteDelayedUntil { get; set; }
 
     public void Hold(Hop hop)
     {
+        cluster.Judges.IsDisturbed = true;
         _held.Add(hop.Id);
         messages.Recorder.Write(HopEvent.Held, hop.From, hop);
     }
@@ -46,6 +49,7 @@ public sealed class MessageFaults(LiveCluster cluster, ClusterMessages messages)
 
     public void Drop(Hop hop)
     {
+        cluster.Judges.IsDisturbed = true;
         if (_parked.RemoveAll(parked => parked.Hop.Id == hop.Id && !parked.IsTermination) == 0)
         {
             _dropped.Add(hop.Id);
@@ -55,14 +59,15 @@ public sealed class MessageFaults(LiveCluster cluster, ClusterMessages messages)
         DeliverWhatIsFree();
     }
 
-    /// <param name="pattern">Which of the next messages to strike.</param>
-    /// <param name="count">How many; null for all.</param>
-    /// <param name="strike"><see cref="Hold"/> or <see cref="Drop"/>.</param>
-    public void Await(HopPattern pattern, int? count, Action<Hop> strike) => _rules.Add(new Rule(pattern, strike) { Left = count });
+    public void Await(HopPattern pattern, int? count, bool holds) => _rules.Add(new Rule(pattern, holds ? Hold : Drop) { Left = count });
 
-    /// <returns>Whether there was any such rule.</returns>
-    public bool EndRules(HopPattern covered) => _rules.RemoveAll(rule => (covered.Type ?? rule.Pattern.Type) == rule.Pattern.Type
-        && (covered.From ?? rule.Pattern.From) == rule.Pattern.From && (covered.To ?? rule.Pattern.To) == rule.Pattern.To) > 0;
+    public bool EndRules(HopPattern covered) => _rules.RemoveAll(rule => covered.Covers(rule.Pattern)) > 0;
+
+    public void Note(string clause)
+    {
+        cluster.Judges.IsDisturbed = true;
+        messages.Recorder.Write(HopEvent.Noted, messages.Recorder.CodeOn(cluster.Nodes[0].Name), null, clause);
+    }
 
     public void AwaitWrite(string? persistenceId, JournalFault fault) => _writes.Add((persistenceId, fault));
 

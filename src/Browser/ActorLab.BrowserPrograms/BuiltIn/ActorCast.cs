@@ -22,8 +22,8 @@ internal sealed class ActorCast(string[] names)
     public static string AddressOf(ShownActor actor) => $"{actor.Node}/{actor.Id}";
 
     /// <summary>Whether this step of the record gets a picture of its own.</summary>
-    public bool Stars(MessageStep step) => HopWords.IsHalt(step) && !IsPoll(step)
-        && (Has(step.Actor.Name, step.Actor.Kind, step.Actor.Parent?.Kind) || (HopWords.IsTrouble(step) && step.Hop is not null));
+    public bool Stars(MessageStep step) => StepKinds.IsHalt(step) && !IsPoll(step)
+        && (Has(step.Actor.Name, step.Actor.Kind, step.Actor.Parent?.Kind) || (StepKinds.IsTrouble(step) && step.Hop is not null));
 
     public ActorsFrame Narrow(ActorsFrame frame)
     {

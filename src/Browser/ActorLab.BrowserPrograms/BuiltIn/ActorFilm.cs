@@ -26,7 +26,7 @@ internal sealed class ActorFilm(ClusterRun run, ActorCast cast)
         var pictures = new List<ActorsFrame>();
         foreach (var (place, step) in now.Messages.Steps.Index().Where(found => cast.Stars(found.Item)))
         {
-            if (HopWords.IsTrouble(step) && (_trouble is null || step.What != HopEvent.GaveUp))
+            if (StepKinds.IsTrouble(step) && (_trouble is null || step.What != HopEvent.GaveUp))
             {
                 _trouble = HopWords.LineOf(step);
             }

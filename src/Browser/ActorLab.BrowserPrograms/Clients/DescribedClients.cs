@@ -104,7 +104,7 @@ internal sealed class DescribedClients
         else if (Phase == ClientsPhase.Finishing || _manifest.Demands.Scenario.Length > 0)
         {
             var (name, sentence) = Phase == ClientsPhase.Finishing
-                ? ("Whole History", "The nodes recover, and then the last reads are sent.")
+                ? (WatchedOrders.WholeHistory, "The nodes recover, and then the last reads are sent.")
                 : (ScenarioPlayer.Name, "Its steps are under way.");
             running.Add(new RunFinding(name, Basis.Clients, VerdictKind.Undecided, sentence));
         }
@@ -147,7 +147,8 @@ internal sealed class DescribedClients
             }
 
             Workload = workload;
-            _final = VerdictsOf(await Runner.Do(RunOf(workload), _ => { }, CancellationToken.None).ConfigureAwait(false));
+            var result = await Runner.Do(RunOf(workload), _ => { }, CancellationToken.None).ConfigureAwait(false);
+            _final = [.. WatchedOrders.VerdictsOf(result, Reported.Now)];
             Phase = ClientsPhase.Finished;
             _finished.SetResult();
         }
@@ -237,23 +238,9 @@ internal sealed class DescribedClients
         }
     }
 
-    private Action<NodeAnswer>? WatchOrder(string node, OperationOrder order)
-    {
-        if (order.Workload is OperationRunner.Membership or AppDemands.Step)
-        {
-            return null;
-        }
-
-        var pending = _watch.Begin(WatchedOrders.RequestOf(order, node, _manifest.Workloads), Reported.Now);
-        return answer =>
-        {
-            var reply = answer.Body?["reply"];
-            var isOk = answer.Outcome == Outcome.Ok;
-            var text = isOk ? reply?.ToJsonString() ?? "done" : answer.Sentence;
-            _watch.End(pending, Reported.Now, answer.Outcome, text, isOk ? WatchedOrders.ReplyTo(pending.Request, reply) : null);
-            _answers?.Ended(pending, Reported.Now, answer.Outcome);
-        };
-    }
+    private Action<NodeAnswer>? WatchOrder(string node, OperationOrder order) => WatchedOrders.Watch(
+        _watch, _manifest.Workloads, node, order, () => Reported.Now,
+        (pending, outcome) => _answers?.Ended(pending, Reported.Now, outcome));
 
     /// <summary>The runner would end the faults at the first broken finding. The reader goes on, and the page shows it anyway.</summary>
     private Seq<RunFinding> JudgeNodes()
@@ -266,17 +253,5 @@ internal sealed class DescribedClients
         var ofCluster = _cluster.Judges.JudgeCluster(Reported.Now);
         Seq<RunFinding> scenario = _manifest.Demands.Scenario.Length > 0 ? [_scenario.Finding] : [];
         return [.. ofCluster, .. _cluster.Judges.JudgeClaims(_manifest.Demands.Claims), .. scenario, _crash() ?? AppJudges.KeptRunning];
-    }
-
-    private static RunFinding[] VerdictsOf(RunResult result)
-    {
-        List<RunFinding> verdicts =
-            [.. result.Findings.Select(finding => finding with { At = (finding.At + result.Began) ?? Reported.Now })];
-        if (result.Verdict == VerdictKind.Undecided && !verdicts.Exists(verdict => verdict.Verdict == VerdictKind.Undecided))
-        {
-            verdicts.Add(new RunFinding("Evidence", Basis.Clients, VerdictKind.Undecided, result.Sentence));
-        }
-
-        return [.. verdicts];
     }
 }

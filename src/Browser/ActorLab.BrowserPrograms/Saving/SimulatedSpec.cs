@@ -1,7 +1,6 @@
 using ActorLab.Applications;
 using ActorLab.Checking;
 using ActorLab.Inspection;
-using ActorLab.Playground;
 using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
@@ -20,7 +19,7 @@ internal static class SimulatedSpec
         var began = (moments.Find(HasBegun) ?? moments[^1]).Time;
         var nodes = program.Manifest is null ? run.Setup.Nodes : program.Nodes.Count;
         var hasScenario = program.Manifest?.Demands.Scenario.Length > 0;
-        leftOut.AddRange(moments.Select(moment => moment.Command).OfType<string>().Where(line => hasScenario || !ShowsAsFault(line)));
+        leftOut.AddRange(moments.Where(moment => hasScenario || !moment.ShowsAsFault).Select(moment => moment.Command).OfType<string>());
         var description = program.Manifest is { } manifest ? $"global::{manifest.Type.Replace('+', '.')}" : "SavedNodes";
         var broken = run.Now.Verdicts.Where(verdict => verdict.Verdict == VerdictKind.Violated).ToList();
         string[] size = program.Manifest?.Programs is [{ Count: var described }] && described != nodes ? ["--nodes", $"{nodes}"] : [];
@@ -41,10 +40,6 @@ internal static class SimulatedSpec
 
     private static bool HasBegun(ClusterMoment moment) => moment.Akka.Program?.Clients == ClientsPhase.Sending
         || (moment.Akka.Program?.Clients == ClientsPhase.None && moment.Akka.Nodes.All(node => node.View?.Gossip.Members.Length > 0));
-
-    /// <summary>A node that leaves is recorded as stopped when it exits.</summary>
-    private static bool ShowsAsFault(string line) => Commands.WordsOf(line)
-        is ["partition" or "link", ..] or ["journal", not "crash", ..] or ["node", not ("add" or "starve"), ..] or ["cluster", "leave", ..];
 
     private static IEnumerable<string> SettingsOf(NodeSettings settings, SpecSecrets secrets, List<string> leftOut)
     {

@@ -29,7 +29,7 @@ public static class Commands
         var call = CommandLine.Parse(words, palettes);
         var (_, command) = palettes.Find(call.Palette, call.Command);
         var arguments = ArgumentBinder.Bind(call.Palette, command, call.Arguments, [.. nodes.Select(node => node.Name)]);
-        return (call.Palette, call.Command, new CommandContext(arguments, _ => { }));
+        return (call.Palette, call.Command, new CommandContext(arguments, _ => { }) { Call = call });
     }
 
     /// <returns>Null unless the line asks for help, as it would in <c>pbm</c>.</returns>

@@ -37,6 +37,17 @@ export async function* batchesOf({ body }) {
   }
 }
 
+/** @type {import("../run/backend.js").Backend["execute"]} Runs a command in the lab's console. */
+export async function* executeInLab({ palette, command, arguments: values = {} }, signal) {
+  try {
+    const response = await ask("api/pbm/execute", { palette, command, arguments: values }, signal);
+    for await (const lines of batchesOf(response)) yield* lines.map(line => JSON.parse(line));
+  } catch (error) {
+    if (error instanceof Refusal) throw error;
+    throw new Error(`${signal?.aborted ? "Stopped" : "The lab did not answer"}. It is unknown whether this took effect.`);
+  }
+}
+
 /** Exchanges the code in the address for a token. */
 export async function signIn() {
   const code = location.hash.slice(1);

@@ -1,7 +1,7 @@
 // The back end of a running lab.
 import { clock } from "../base/words.js";
 import { Backend } from "../run/backend.js";
-import { ask, batchesOf, Refusal, signIn } from "./connection.js";
+import { ask, batchesOf, executeInLab, Refusal, signIn } from "./connection.js";
 import { Traffic } from "./traffic.js";
 
 /**
@@ -67,14 +67,8 @@ export class LabBackend extends Backend {
   }
 
   /** @type {(call: Partial<import("../run/backend.js").Call>, signal?: AbortSignal) => AsyncIterable<import("../run/backend.js").Output>} */
-  async *execute({ palette, command, arguments: values = {} }, signal) {
-    try {
-      const response = await ask("api/pbm/execute", { palette, command, arguments: values }, signal);
-      for await (const lines of batchesOf(response)) yield* lines.map(line => JSON.parse(line));
-    } catch (error) {
-      if (error instanceof Refusal) throw error;
-      throw new Error(`${signal?.aborted ? "Stopped" : "The lab did not answer"}. It is unknown whether this took effect.`);
-    }
+  execute(call, signal) {
+    return executeInLab({ line: "", ...call }, signal);
   }
 
   /** @param {string} actor */

@@ -32,24 +32,28 @@ export const planButton = lab => button("Save fault plan", async () => {
   }
 });
 
-/** @type {(lab: Lab, xunit: string, print: boolean) => Promise<string[]>} What live spec prints for the scenario that is shown. */
-async function askForSpec(lab, xunit, print) {
+/** @typedef {import("../run/backend.js").Backend["execute"]} Execute */
+
+/** @type {(execute: Execute, values: Record<string, unknown>) => Promise<string[]>} What live spec prints. */
+async function askForSpec(execute, values) {
   const lines = [];
-  const call = { palette: "live", command: "spec", arguments: { scenario: lab.scenario?.name ?? "", xunit, print } };
-  for await (const { line, error } of lab.execute(call)) {
+  for await (const { line, error } of execute({ line: "live spec", palette: "live", command: "spec", arguments: values })) {
     if (error) throw new Error(error);
     if (line !== undefined) lines.push([line].flat().map(cell => typeof cell === "string" ? cell : cell.text).join(""));
   }
   return lines;
 }
 
+/** @type {(execute: Execute, scenario?: string) => Promise<void>} */
+export const openSpecOf = (execute, scenario) => openSpecSheet(async xunit => {
+  const text = `${(await askForSpec(execute, { scenario, xunit, print: true })).join("\n")}\n`;
+  const saveProject = async () => (await askForSpec(execute, { scenario, xunit, print: false })).at(-1) ?? "";
+  return { name: /^public sealed class (\w+)/m.exec(text)?.[1] ?? "SavedSpec", text, saveProject };
+});
+
 /** @param {Lab} lab */
 export function specButton(lab) {
-  const opener = button("Save as spec", () => openSpecSheet(async xunit => {
-    const text = `${(await askForSpec(lab, xunit, true)).join("\n")}\n`;
-    const saveProject = async () => (await askForSpec(lab, xunit, false)).at(-1) ?? "";
-    return { name: /^public sealed class (\w+)/m.exec(text)?.[1] ?? "SavedSpec", text, saveProject };
-  }));
+  const opener = button("Save as spec", () => openSpecOf(call => lab.execute(call), lab.scenario?.name ?? ""));
   lab.frames.add(() => {
     opener.hidden = !lab.palettes.some(({ name, commands }) => name === "live" && commands.some(command => command.name === "spec"));
   });

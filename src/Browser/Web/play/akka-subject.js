@@ -91,7 +91,6 @@ export class AkkaSubject {
       runTools: this.view.cluster.rarerActions,
       help: [button("What is real here?", () => this.#explain()), help, this.#plainHelp],
       hints: [how],
-      canCompare: false,
     };
   }
 

@@ -80,7 +80,6 @@ export class AlgorithmSubject {
       runTools: [this.#variants.names, this.#settings, view.cluster.grouping, view.state.opener, view.diagramOpener],
       help: [helpButton(...HELP)],
       hints: [make("p", { class: "hint onward" }, this.#ending, " ", this.#suggestion), this.#how],
-      canCompare: true,
     };
   }
 

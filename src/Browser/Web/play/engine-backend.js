@@ -1,7 +1,6 @@
 // The back end of a run in the browser: the simulator if it is watched, and the checker if it is steered.
 import { Listeners } from "../base/listeners.js";
-import { Backend } from "../run/backend.js";
-import { Playback } from "../run/playback.js";
+import { PlayedBackend, SECONDS_TO_MOVE } from "../run/played-backend.js";
 import { Engine, Lost, Stopped } from "./engine.js";
 import { hasAllOf } from "./saved-runs.js";
 import { index, load, openingOf } from "./site.js";
@@ -10,20 +9,14 @@ import { index, load, openingOf } from "./site.js";
 /** @typedef {import("../run/backend.js").Move} Move */
 /** @typedef {import("./engine.js").Request} Request */
 
-const SECONDS_TO_MOVE = 10;
 const SECONDS_TO_OPEN = 30;
 const SECONDS_TO_DRAW = 120;
 /** A long run is taken again step by step, and the lab's own code does not loop. */
 const SECONDS_TO_REPLAY = 180;
 
-export class EngineBackend extends Backend {
-  playback = new Playback(this);
-  /** @type {Frame["about"]} */
-  about;
+export class EngineBackend extends PlayedBackend {
   /** @type {import("./types.js").Compiled | undefined} The reader's code, if that is what runs. */
   compiled;
-  /** @type {Listeners<boolean>} */
-  busy = new Listeners();
   /** @type {Listeners<Lost>} Told when the worker has crashed, or has taken too long. */
   losses = new Listeners();
   /** @type {Engine} */
@@ -31,8 +24,6 @@ export class EngineBackend extends Backend {
     if (next.do === "use") return [];
     return this.saved && next.do !== "open" ? [this.whichCode, { do: "open", saved: this.saved }] : [this.whichCode];
   });
-  /** @type {Map<string, () => void>} The lines of the console that the page takes itself. */
-  commandsOfPage = new Map([["time pause", () => this.pause()]]);
   #opens = 0;
   #waiting = 0;
   #wantsFigures = true;
@@ -45,12 +36,6 @@ export class EngineBackend extends Backend {
   #isEngineOpen = false;
   /** @type {{asked: import("./types.js").Saved, shown: import("./types.js").Saved} | undefined} A run that was opened only in part. */
   #cutShort;
-
-  /** @param {import("../run/page.js").PageNotice} notice Where the reader is told what went wrong. */
-  constructor(notice) {
-    super();
-    this.notice = notice;
-  }
 
   /** The open run, as links keep it. */
   get saved() {
@@ -158,45 +143,17 @@ export class EngineBackend extends Backend {
     return this.engine.ask(request, { seconds, onProgress });
   }
 
-  pause() {
-    if (this.playback.isPlaying) this.playback.pause();
-  }
-
   /** @param {boolean} isWanted */
   wantFigures(isWanted) {
     this.#wantsFigures = isWanted;
     if (isWanted && this.#lacksFigures && this.frame && !this.frame.about) this.tryTo({ do: "stay" });
   }
 
-  /** @type {Backend["tryTo"]} */
-  async tryTo(move, seconds) {
-    try {
-      await this.#move(move, seconds);
-      return true;
-    } catch (error) {
-      if (error instanceof Stopped) return false;
-      this.notice.tell(error instanceof Lost ? `${error.message} Your code and your steps are kept.` : error);
-      if (error instanceof Lost) this.losses.tell(error);
-      return false;
-    }
-  }
-
-  /** @type {Backend["execute"]} */
-  async *execute({ line }, signal) {
-    const ofPage = this.commandsOfPage.get(line.trim().replace(/^pbm\s+/, "").replace(/\s+/g, " "));
-    if (ofPage) {
-      ofPage();
-      yield { exit: 0 };
-      return;
-    }
-    await this.playback.standStillFor(this.#move({ do: "command", line, time: this.playback.now }));
-    let reply = this.frame?.reply;
-    while (reply) {
-      yield* reply.outputs;
-      if (!reply.id) return;
-      await this.#endOf(reply.id, signal);
-      reply = await this.ask({ do: "reply", id: reply.id }, SECONDS_TO_MOVE);
-    }
+  /** @param {unknown} error */
+  report(error) {
+    if (error instanceof Stopped) return;
+    this.notice.tell(error instanceof Lost ? `${error.message} Your code and your steps are kept.` : error);
+    if (error instanceof Lost) this.losses.tell(error);
   }
 
   /** @param {string} actor */
@@ -215,7 +172,7 @@ export class EngineBackend extends Backend {
   }
 
   /** @param {Move} move A refusal is thrown. */
-  async #move(move, seconds = SECONDS_TO_MOVE) {
+  async move(move, seconds = SECONDS_TO_MOVE) {
     const known = move.do === "next" && this.#recorded?.shift();
     if (known && this.followsRecording) this.engine.ask({ do: "next" }, { seconds: SECONDS_TO_REPLAY }).catch(() => {});
     if (known) return this.#show(known);
@@ -232,26 +189,7 @@ export class EngineBackend extends Backend {
   #show(frame, asked) {
     const shown = frame.play?.saved;
     if (frame.about) this.#cutShort = frame.trouble && asked && shown ? { asked: { ...asked, setup: shown.setup }, shown } : undefined;
-    this.about = frame.about ?? this.about;
-    this.palettes = this.about?.palettes ?? [];
-    this.firstCommand = this.palettes[0]?.commands[0]?.example ?? "";
     if (frame.trouble) this.notice.tell(asked ? `${frame.trouble} The other steps are kept.` : frame.trouble);
-    this.playback.show(frame);
-  }
-
-  /** @type {(id: string, signal?: AbortSignal) => Promise<void>} Resolves at the first frame in which a command no longer waits. */
-  #endOf(id, signal) {
-    return new Promise((resolve, reject) => {
-      const stopWatching = this.frames.add(watch);
-      /** @param {Frame} frame */
-      function watch({ about, play }) {
-        if (play?.waiting.includes(id)) return;
-        stopWatching();
-        if (about) reject(new Error("Another run was opened before the answer came."));
-        else resolve();
-      }
-      signal?.addEventListener("abort", () => reject(new Error("Stopped waiting. The operation may still take effect.")));
-      if (this.frame) watch(this.frame);
-    });
+    this.show(frame);
   }
 }

@@ -1,11 +1,6 @@
-// <run-player> is one run in the browser, with its stage, its console and its code. Its subject is an algorithm or a program of Akka.NET,
-// and brings the back end and the controls that only it has.
-import { button, make, onEvent, put } from "../base/dom.js";
-import { promptOf } from "../run/console.js";
-import { moreMenu } from "../run/more.js";
-import { RunTransport } from "../run/transport.js";
-import { branchesOf } from "./branches.js";
-import { ConsolePanel } from "./console-panel.js";
+// <run-player> is one run in the browser, with its code and its link. Its subject is an algorithm or a program of Akka.NET.
+import { button, onEvent } from "../base/dom.js";
+import { Player } from "../run/player.js";
 
 /**
  * @typedef {import("./types.js").Link} Link
@@ -28,21 +23,12 @@ import { ConsolePanel } from "./console-panel.js";
  * @property {string[]} [remarks] What the reader is told while the code compiles.
  * @property {() => Promise<boolean>} run Opens the run with code that needs no compiler.
  *
- * @typedef {object} Controls What a subject adds to the player.
- * @property {HTMLElement} [title]
- * @property {HTMLElement} button It stands before the menu.
- * @property {HTMLElement[]} tools They are in the menu, after Share.
- * @property {HTMLElement[]} runTools So are these, while a run is open.
- * @property {HTMLElement[]} help
- * @property {HTMLElement[]} hints They stand under the stage.
- * @property {boolean} canCompare Whether two branches can be compared.
- *
  * @typedef {object} Subject
  * @property {string} name
  * @property {import("./engine-backend.js").EngineBackend} backend
  * @property {import("../run/view.js").RunView} view
  * @property {import("./code-panel.js").CodePanel} code
- * @property {Controls} controls
+ * @property {import("../run/player.js").Controls} controls
  * @property {(player: RunPlayer) => void} arrange Puts its own parts into the view.
  * @property {() => void} reset
  * @property {(link: Link, visit: Visit) => Promise<Opening | undefined>} prepare Undefined if there is nothing to open.
@@ -56,46 +42,23 @@ const noticeOfLink = work => work.differsFromLink
   ? "This link carries code, which you have changed. Reset brings back the sender's. It runs only when you press Run."
   : "This link carries code. Read it: it runs only when you press Run.";
 
-export class RunPlayer extends HTMLElement {
-  /** A page may move this out of the player. */
-  bar = make("div", { class: "bar" });
-  #runTools = make("div", { class: "stack" });
-  #spec = button("Save as spec", () => this.#use(import("./spec.js"), ({ openSpec }) => openSpec(this.backend, this.subject.toSpec())));
-  #console;
-
+export class RunPlayer extends Player {
   /** @param {Subject} subject */
   constructor(subject) {
-    super();
-    const { backend, view, code, controls } = subject;
+    super(subject, button("Share", () => this.#share(), { "aria-keyshortcuts": "l" }));
+    const { backend, view, code } = subject;
     this.subject = subject;
     this.backend = backend;
     this.code = code;
-    this.dataset.subject = subject.name;
-    this.#console = new ConsolePanel(view.side, backend, () => subject.needsColumn());
-
-    const transport = new RunTransport(backend);
-    const share = button("Share", () => this.#share(), { "aria-keyshortcuts": "l" });
-    put(this.#runTools, controls.runTools, make("label", {}, "Speed ", transport.speed), view.cluster.fieldsOpener, this.#spec);
-    put(this.bar, controls.title,
-      make("div", { class: "buttons" }, controls.button, moreMenu(share, ...controls.tools, this.#runTools, ...controls.help)));
-    view.console.head.append(promptOf(backend));
-    view.arrangeCalmly(transport, ...controls.hints);
-    view.centre.append(branchesOf(backend, { canCompare: controls.canCompare }));
     view.extras.append(code);
-    this.append(this.bar, view);
     subject.arrange(this);
     view.verdict.append(code.whose);
-    view.cluster.actions.append(this.#console.opener);
+    view.cluster.actions.append(this.consoleOpener);
+    onEvent(code, "no-run", () => this.setPhase("editing")); // The stage and the verdict are of other code.
+  }
 
-    backend.commandsOfPage.set("live spec", () => this.#spec.click());
-    backend.busy.add(isBusy => { this.ariaBusy = String(isBusy); });
-    backend.frames.add(({ about }) => {
-      if (!about) return;
-      this.#setPhase("running");
-      this.#spec.hidden = !about.hasRoles && !backend.frame?.akka;
-      view.console.clear();
-    });
-    onEvent(code, "no-run", () => this.#setPhase("editing")); // The stage and the verdict are of other code.
+  saveSpec() {
+    this.#use(import("./spec.js"), ({ openSpec }) => openSpec(this.backend, this.subject.toSpec()));
   }
 
   /** Leaves the open run. It comes before each open. */
@@ -112,7 +75,7 @@ export class RunPlayer extends HTMLElement {
     if (!opening || visit.left.aborted) return false;
     const { work, needsCompiler, readFirst, remarks = [] } = opening;
     code.setWork(work);
-    this.#setPhase(needsCompiler || readFirst ? "editing" : "loading");
+    this.setPhase(needsCompiler || readFirst ? "editing" : "loading");
     const codeShown = code.show(opening.showsCode);
     if (work.isOutdated) return true;
     if (link.edits || readFirst) {
@@ -127,13 +90,6 @@ export class RunPlayer extends HTMLElement {
     notice.tell([...remarks, sentence].join(" ").trim());
     await running;
     return true;
-  }
-
-  /** @param {"loading" | "editing" | "running"} phase Before a run is open, only code and settings can be shown. */
-  #setPhase(phase) {
-    this.className = phase;
-    for (const part of [this.#runTools, this.subject.view.centre]) part.hidden = phase !== "running";
-    this.#console.isAvailable = phase === "running";
   }
 
   #share() {

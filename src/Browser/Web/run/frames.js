@@ -72,6 +72,9 @@
  * @typedef {{forLink?: string, used: HoconSetting[], ignored: IgnoredSetting[]}} SettingsReport
  * @typedef {{traceHash: string, requests: RequestTotals, events: AkkaEvent[]}} RunReport
  * @typedef {{lines: RecordLine[]}} SearchReport
+ * @typedef {{name: string, version: number, run: number, moves: number, progress?: string, trouble?: string, choices: string[],
+ *   notes: string[], servers?: string, forms: RequestForm[], canKeep: boolean, news?: string, isBadNews: boolean, hasEarlier: boolean,
+ *   work?: string, hasOwnRunBehind: boolean}} ProjectStatus
  * @typedef {{name: string, life: "starting" | "running" | "silent" | "paused" | "down", isStale: boolean, view?: NodeSnapshot,
  *   isStandalone: boolean}} AkkaNode
  * @typedef {{path: string, phase: "running" | "unknown" | "handingOver" | "takingOver" | "missing" | "duplicated", homes: string[],
@@ -87,11 +90,13 @@
  * @typedef {{actors: ShownActor[], hops: ShownHop[], troubles: RecordLine[], caption?: string, isStep: boolean, moves: MessageMove[],
  *   trail?: TrailFrame, open?: OpenActor, remark?: string}} ActorsFrame
  * @typedef {{node?: string, part: string, name: string, text: string, detail?: string}} HeldValue
- * @typedef {{replaced: string[], reading: string[], clients: "none" | "waiting" | "sending" | "finishing" | "finished"}} ProgramFrame
+ * @typedef {{replaced: string[], reading: string[], clients: "none" | "waiting" | "sending" | "finishing" | "finished",
+ *   typedHop?: number}} ProgramFrame
  * @typedef {{node?: string, path: string, value: string, line: number, key: string}} HoconSetting
  * @typedef {{key: string, line: number, kind: "overridden" | "unknown" | "foreign" | "doubtful", reason: string}} IgnoredSetting
  * @typedef {{answered: number, lost: number, outageSeconds: number, summary?: string}} RequestTotals
  * @typedef {{at: number, text: string, hop: number, isTrouble: boolean, moment?: number, step?: number}} RecordLine
+ * @typedef {{name: string, node: string, isRoute: boolean, target: string, kind: string, body: string}} RequestForm
  * @typedef {{node: string, uid: number, at: number, settings: SettingsView, gossip: GossipView, hasEnded: boolean, isShuttingDown: boolean,
  *   joining?: JoinView, heartbeats: HeartbeatView[], resolver?: ResolverView, refused: RefusedPeer[], singletons: ManagerView[],
  *   proxies: ProxyView[], regions: RegionView[], coordinators: CoordinatorView[], openBreakers: string[], mailboxes: MailboxView[],

@@ -93,7 +93,7 @@ export class ProgramConsole extends HTMLElement {
   #showReplaced() {
     const list = make("ul", { class: "stack" });
     put(list, this.#backend.frame?.akka?.program?.replaced.map(sentence => make("li", {}, sentence)));
-    const why = make("p", {}, "A tab has one thread, and no sockets or databases. All your other settings take effect.");
+    const why = make("p", {}, "This run reaches no real socket or database. All your other settings take effect.");
     openSheet("What the lab replaces", why, list);
   }
 }

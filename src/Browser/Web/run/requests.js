@@ -51,6 +51,16 @@
  * @typedef {{do: "search", words: string, show: "own" | "requests" | "troubles" | "akka"}} Search
  * @typedef {{do: "settings", hocon?: string}} Settings
  * @typedef {{do: "report"}} Report
+ * @typedef {{do: "choose", programs?: string[]}} Choose
+ * @typedef {{do: "start-afresh"}} StartAfresh
+ * @typedef {{do: "add-servers"}} AddServers
+ * @typedef {{do: "keep"}} Keep
+ * @typedef {{do: "find-bug", fromHere?: boolean}} FindBug
+ * @typedef {{do: "debug"}} Debug
+ * @typedef {{do: "stop-work"}} StopWork
+ * @typedef {{do: "back-to-own-run"}} BackToOwnRun
+ * @typedef {{do: "compare-builds"}} CompareBuilds
+ * @typedef {{do: "source", file: string}} Source
  * @typedef {{node?: string, actor?: number, follows?: number, withAkka?: boolean}} ActorsLook
  * @typedef {{text: string, assembly: string}} LessonCode
  * @typedef {Open | TakeOver | Command | Next | Step | Back | Stay | Go | Branch | Take | Add | NextMessage | PreviousMessage | GoToStep |
@@ -58,6 +68,7 @@
  * @typedef {Use | Open | TakeOver | Command | Next | Step | Back | Stay | Go | Branch | Take | Add | Reply | Read | Compare | Inspect |
  *   Draw | Schedule | Spec | Check | Valency | Hunt | Grade | Lesson | ReadLesson | Mask | MaskTexts | Compile | Diagnose | Analyze |
  *   Complete | Describe | Hover | NextMessage | PreviousMessage | GoToStep | GoInTrail | Search | Settings | Report} EngineRequest
+ * @typedef {Choose | StartAfresh | AddServers | Keep | FindBug | Debug | StopWork | BackToOwnRun | CompareBuilds | Source} ProjectRequest
  */
 
 export {};

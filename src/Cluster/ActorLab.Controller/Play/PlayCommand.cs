@@ -25,13 +25,25 @@ public static class PlayCommand
         HelpName = "FOLDER",
     };
 
-    public static Command Build(Func<PlayRequest, Task<int>> play)
+    /// <param name="play">Serves or writes the playground.</param>
+    /// <param name="playOther">Is asked first, with the port if one is given. It returns null to leave it to the playground.</param>
+    public static Command Build(Func<PlayRequest, Task<int>> play, Func<ParseResult, int?, Task<int>?>? playOther = null)
     {
         var command = new Command("play", "Serve the playground, in which every algorithm runs in your browser, until Ctrl-C.");
         command.AddAll([Port, Out]);
         command.SetAction(parsed =>
         {
             var folder = parsed.GetValue(Out);
+            if (folder is not null && parsed.CommandResult.Tokens.Count > 0)
+            {
+                throw new BadInput("--out copies the playground, which runs no project: leave out one of the two.");
+            }
+
+            if (playOther?.Invoke(parsed, parsed.IsGiven(Port) ? parsed.GetRequiredValue(Port) : null) is { } other)
+            {
+                return other;
+            }
+
             if (folder == "" || File.Exists(folder) || (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any()))
             {
                 throw new BadInput($"--out needs a new or empty folder, and \"{SafeText.Shorten(folder, 200)}\" is not one.");

@@ -22,6 +22,9 @@ public sealed record NodeAnswer(string Node, int Status, JsonNode? Body)
     /// <summary>It took no effect and never will: only then may it be asked for again.</summary>
     public const int SurelyNotDone = 503;
 
+    /// <summary>Silence as an answer, whose outcome is unknown.</summary>
+    public static NodeAnswer Silent(string node, NodeSilent why) => new(node, 504, new JsonObject { ["error"] = why.Message });
+
     public Outcome Outcome => Status switch
     {
         Done => Outcome.Ok,

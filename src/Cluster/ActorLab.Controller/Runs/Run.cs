@@ -19,7 +19,13 @@ public sealed record Run(IRunNodes Nodes, IWorkload Workload, FaultPlan Faults, 
     /// <summary>Gets the clients before they send anything, so that a person's operations can join their history. Null for none.</summary>
     public Action<RunClients>? ShareClients { get; init; }
 
+    /// <summary>Whether the faults end as soon as the nodes' own checks find something broken.</summary>
+    public bool EndsAtFailure { get; init; } = true;
+
     public required Pace Pace { get; init; }
+
+    /// <summary>Takes the place of <see cref="RunClients.Drive"/>, for a person who changes the pace. Null for none.</summary>
+    public Func<RunClients, CancellationToken, CancellationToken, Task>? Load { get; init; }
 
     /// <summary>How soon every node must serve once the faults have ended and all processes are up.</summary>
     public required TimeSpan RecoversWithin { get; init; }

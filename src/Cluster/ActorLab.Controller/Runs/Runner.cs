@@ -55,7 +55,7 @@ public sealed class Runner
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         using var abandoned = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         _run.ShareClients?.Invoke(_clients);
-        var load = _clients.Drive(_run.Pace, over.Token, abandoned.Token);
+        var load = _run.Load?.Invoke(_clients, over.Token, abandoned.Token) ?? _clients.Drive(_run.Pace, over.Token, abandoned.Token);
         var (healedAt, recovery, isWhole) = (0L, default(Recovery), false);
         try
         {
@@ -153,7 +153,7 @@ public sealed class Runner
         {
             await Task.Delay(LookEvery, stopped).ConfigureAwait(false);
         }
-        while (!(await _run.Nodes.Judge(stopped).ConfigureAwait(false)).Any(finding => finding.Verdict == VerdictKind.Violated));
+        while (!(await _run.Nodes.Judge(stopped).ConfigureAwait(false)).Any(finding => finding.IsBroken) || !_run.EndsAtFailure);
     }
 
     private async Task Settle(QuietEnd quiet, CancellationToken stopped)

@@ -16,6 +16,9 @@ public sealed class CommandContext(
     /// <summary>A command that judges calls it with the word for <see cref="Output.Exit.Verdict"/>.</summary>
     public Action<string> Conclude { get; init; } = _ => { };
 
+    /// <summary>The arguments as they were typed, for a handler that has the command run elsewhere.</summary>
+    public Call? Call { get; init; }
+
     public bool Has(string name) => arguments.Has(name);
 
     /// <summary>A text or a choice.</summary>
@@ -47,7 +50,7 @@ public sealed class CommandContext(
     public IReadOnlyList<string> Nodes(string name) => arguments.Get<List<string>>(name);
 
     /// <summary>The same arguments, with output that goes elsewhere.</summary>
-    public CommandContext WritingTo(Action<Output> other) => new(arguments, other);
+    public CommandContext WritingTo(Action<Output> other) => new(arguments, other) { Call = Call };
 
     public void Repeat(Output output) => Write(output);
 

@@ -30,13 +30,17 @@ public static class ConsoleEndpoint
     /// Maps <c>GET /pbm/definitions</c>, <c>GET /pbm/completions</c>, <c>GET /pbm/in-use</c> and <c>POST /pbm/execute</c>, whose answer
     /// is a stream of output events, one JSON object a line, the last of which is <c>{"exit": code}</c>.
     /// </summary>
-    public static IEndpointRouteBuilder MapConsole(this IEndpointRouteBuilder routes, ConsoleHost host)
+    public static IEndpointRouteBuilder MapConsole(this IEndpointRouteBuilder routes, ConsoleHost host) => routes.MapConsole(() => host);
+
+    /// <summary>The same for a console whose commands change.</summary>
+    public static IEndpointRouteBuilder MapConsole(this IEndpointRouteBuilder routes, Func<ConsoleHost> current)
     {
         var running = new SemaphoreSlim(MaxRunning);
         var closing = routes.ServiceProvider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default;
         var pbm = routes.MapGroup("/pbm");
         pbm.MapGet("/definitions", (HttpContext context) =>
         {
+            var host = current();
             var wanted = host.Palettes.Palettes.Where(palette => palette.Name == context.Request.Query["palette"]).ToList();
             var definitions = JsonSerializer.SerializeToUtf8Bytes(
                 new Definitions(wanted is [] ? host.Palettes.Palettes : wanted), OutputJson.Options);
@@ -47,11 +51,12 @@ public static class ConsoleEndpoint
                 : Results.Bytes(definitions, "application/json; charset=utf-8");
         });
         pbm.MapGet("/completions", (string? kind) => kind == "node"
-            ? Results.Json(new Completions(host.Nodes), OutputJson.Options)
+            ? Results.Json(new Completions(current().Nodes), OutputJson.Options)
             : Results.Json(new { error = "There are completions of one kind: node." }, statusCode: StatusCodes.Status400BadRequest));
         pbm.MapGet("/in-use", () => Results.Json(
-            new Completions([.. host.InUse?.Invoke() ?? host.Palettes.Palettes.Select(palette => palette.Name)]), OutputJson.Options));
-        pbm.MapPost("/execute", (HttpContext context) => Execute(context, host, running, closing));
+            new Completions([.. current().InUse?.Invoke() ?? current().Palettes.Palettes.Select(palette => palette.Name)]),
+            OutputJson.Options));
+        pbm.MapPost("/execute", (HttpContext context) => Execute(context, current(), running, closing));
         return routes;
     }
 

@@ -138,7 +138,11 @@ public sealed class ConsoleHost(
             var handler = command.Handler ?? throw new InvalidOperationException($"{name} has no handler.");
             limit = command.TimeLimit;
             stop.CancelAfter(limit);
-            var context = new CommandContext(arguments, writer.Write, writer.Room) { Conclude = verdict => writer.Verdict = verdict };
+            var context = new CommandContext(arguments, writer.Write, writer.Room)
+            {
+                Call = call,
+                Conclude = verdict => writer.Verdict = verdict,
+            };
             handling = handler(context, stop.Token);
             await handling.WaitAsync(limit + Grace, CancellationToken.None).ConfigureAwait(false);
             return (ExitCode.Success, null);

@@ -51,6 +51,10 @@ public sealed class PageAccess(TimeProvider time)
         }
     }
 
+    /// <summary>The code is in the fragment, which browsers send to nobody.</summary>
+    public string NewLink(int port, bool onlyWatches = false) =>
+        $"http://127.0.0.1:{port}{Root}/#{(onlyWatches ? NewWatchCode() : NewCode())}";
+
     /// <returns>A session token; null if the code is unknown, used or expired.</returns>
     public string? Exchange(string code)
     {

@@ -37,23 +37,18 @@ internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
 
     public void Notify(IHandleEvent ev)
     {
-        if (ev is InboundPayload packet && (_peer ??= _links.At(AkkaPackets.OriginPort(packet.Payload))) is { } peer)
+        if (ev is not InboundPayload packet || (_peer ??= _links.At(AkkaPackets.OriginPort(packet.Payload))) is not { } peer)
         {
-            if (!peer.Admits())
-            {
-                _links.Struck?.Invoke(packet.Payload.Memory, PacketFate.Cut);
-                return;
-            }
-
-            _links.Received?.Invoke(peer.Name, packet.Payload.Memory);
-            peer.Crossing.Hear(packet.Payload, _isOutbound);
-            if (AkkaPackets.IsHandOverDone(packet.Payload))
-            {
-                AgentEvent.Tell(AgentEventKind.HandedOver, peer.Name);
-            }
+            _above!.Notify(ev);
         }
-
-        _above!.Notify(ev);
+        else if (!peer.Admits())
+        {
+            _links.Struck?.Invoke(packet.Payload.Memory, PacketFate.Cut);
+        }
+        else if (_links.Postpones?.Invoke(packet.Payload.Memory, () => Receive(peer, packet)) != true)
+        {
+            Receive(peer, packet);
+        }
     }
 
     public override bool Write(ByteString payload)
@@ -80,6 +75,18 @@ internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
 
     [Obsolete("Akka calls it through the overload with a reason.")]
     public override void Disassociate() => Send(null, TimeSpan.Zero);
+
+    private void Receive(PeerLink peer, InboundPayload packet)
+    {
+        _links.Received?.Invoke(peer.Name, packet.Payload.Memory);
+        peer.Crossing.Hear(packet.Payload, _isOutbound);
+        if (AkkaPackets.IsHandOverDone(packet.Payload))
+        {
+            AgentEvent.Tell(AgentEventKind.HandedOver, peer.Name);
+        }
+
+        _above!.Notify(packet);
+    }
 
     /// <param name="packet">Null closes the connection.</param>
     /// <param name="delay">How long it is held at least.</param>

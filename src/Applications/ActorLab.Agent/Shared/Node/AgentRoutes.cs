@@ -26,7 +26,6 @@ internal sealed class AgentRoutes(NodeAgent node)
 
     private async Task<(int, object?)> Route(string method, string path, Func<string, string?> query, string body)
     {
-        var links = node.Links.All;
         return (method, path.Split('/')) switch
         {
             ("PUT", ["faults"]) => (200, new { Applied = node.Obey(AgentJson.Read<AgentFaults>(body)), Version = node.FaultsVersion }),
@@ -36,11 +35,24 @@ internal sealed class AgentRoutes(NodeAgent node)
             ("POST", ["guesses"]) => (200, _guesses.Find(_operations.Here(TimeSpan.Zero), node.Services, AgentJson.Read<GuessOrder>(body))),
             ("POST", ["trial"]) when AgentJson.Read<TrialOrder>(body) is var trial =>
                 (200, await _guesses.Send(_operations.Here(trial.Limit), trial).ConfigureAwait(false)),
+            ("POST", ["forms"]) =>
+                (200, HandRequests.FormsOf(_operations.Here(TimeSpan.Zero), node.Services, AgentJson.Read<GuessOrder>(body))),
             ("GET", ["ready"]) => (200, node.IsReady),
             ("GET", ["has-host"]) => (200, node.Services is not null),
             ("GET", ["messages"]) when node.Messages is { } messages && long.TryParse(query("incarnation"), out var incarnation)
                 && long.TryParse(query("read"), out var read) => (200, messages.StepsAfter(incarnation, read)),
             _ when node.System is null => Refusal(503, $"{node.Config.Node} is starting."),
+            _ => await RouteOfMember(node.System, method, path, query, body).ConfigureAwait(false),
+        };
+    }
+
+    /// <summary>A method of its own, because it cannot be compiled in a program that has Akka without Akka.Cluster.</summary>
+    private async Task<(int, object?)> RouteOfMember(
+        Akka.Actor.ExtendedActorSystem system, string method, string path, Func<string, string?> query, string body)
+    {
+        var links = node.Links.All;
+        return (method, path.Split('/')) switch
+        {
             ("GET", ["status"]) => (200, node.Status()),
             ("GET", ["links"]) => (200, links.Select(link => link.Status())),
             ("GET", ["faults"]) => (200, new
@@ -53,11 +65,11 @@ internal sealed class AgentRoutes(NodeAgent node)
             ("GET", ["live"]) => (200, Array.Empty<object>()),
             ("GET", ["patience"]) => (200, JudgedEvents.PatienceOf(node.Cluster)),
             ("GET", ["has-journal"]) =>
-                (200, node.Journal.WasCalled || AkkaSettings.UserConfigOf(node.System.Settings).HasPath("akka.persistence.journal")),
-            ("GET", ["regions-registered"]) => (200, await ShardRegions.AreRegistered(node.System).ConfigureAwait(false)),
+                (200, node.Journal.WasCalled || AkkaSettings.UserConfigOf(system.Settings).HasPath("akka.persistence.journal")),
+            ("GET", ["regions-registered"]) => (200, await ShardRegions.AreRegistered(system).ConfigureAwait(false)),
             ("GET", ["min-size"]) => (200, node.MinSize()),
-            ("POST", ["stored"]) => (200, await StoredData.Read(node.System, AgentJson.Read<StoredId>(body)).ConfigureAwait(false)),
-            ("GET", ["breakers"]) => (200, CircuitBreakers.LongestPause(node.System.Settings.Config)),
+            ("POST", ["stored"]) => (200, await StoredData.Read(system, AgentJson.Read<StoredId>(body)).ConfigureAwait(false)),
+            ("GET", ["breakers"]) => (200, CircuitBreakers.LongestPause(system.Settings.Config)),
             ("GET", ["akka", var question]) => node.View.Answer(question, query) is { } answer
                 ? (200, answer)
                 : Refusal(404, "It has no such actor."),

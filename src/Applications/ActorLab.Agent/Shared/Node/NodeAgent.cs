@@ -62,6 +62,9 @@ public abstract class NodeAgent
     /// <summary>Null until the program has created it.</summary>
     public ExtendedActorSystem? System { get; protected set; }
 
+    /// <summary>Of a simulated program without a cluster: the actor system that it has created last. Otherwise null.</summary>
+    public ActorSystem? LocalSystem { get; set; }
+
     public Cluster Cluster { get; protected set; } = null!;
 
     public AkkaView View { get; private set; } = null!;

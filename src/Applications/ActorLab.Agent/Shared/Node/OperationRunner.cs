@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Akka.Cluster;
 using static ActorLab.Agent.AgentRoutes;
@@ -51,7 +52,7 @@ public sealed class OperationRunner(NodeAgent node)
         _timers.NoteBackground();
         try
         {
-            var reply = await Task.Run(() => _app.Value.Run(Here(order.Limit), order)).WaitAsync(order.Limit).ConfigureAwait(false);
+            var reply = await Task.Run(() => Begin(order)).WaitAsync(order.Limit).ConfigureAwait(false);
             return (200, new { reply = JsonSerializer.SerializeToElement(reply, AgentJson.Options) });
         }
         catch (OperationRefusedException e)
@@ -69,7 +70,15 @@ public sealed class OperationRunner(NodeAgent node)
     }
 
     public AppNode Here(TimeSpan limit) =>
-        new(Twins.PlaceOf(node.Config.Node), node.System, node.Services, _http, limit) { ReceivedBy = node.ReceivedBy };
+        new(Twins.PlaceOf(node.Config.Node), node.System ?? node.LocalSystem, node.Services, _http, limit) { ReceivedBy = node.ReceivedBy };
+
+    private Task<object?> Begin(OperationOrder order)
+    {
+        return order.Request is { } request ? ByHand(request) : _app.Value.Run(Here(order.Limit), order);
+
+        async Task<object?> ByHand(HandRequest written) =>
+            await HandRequests.Send(Here(order.Limit), order.F, written).ConfigureAwait(false);
+    }
 
     private async Task KeepTryingClaims()
     {
@@ -89,9 +98,12 @@ public sealed class OperationRunner(NodeAgent node)
     }
 
     /// <returns>Null if the node takes operations.</returns>
-    private string? WhyNotNow() => node switch
+    private string? WhyNotNow() => node.HasCluster ? WhyNotAsMember() : node.IsReady ? null : $"{node.Config.Node} is starting.";
+
+    /// <summary>It cannot be compiled in a program that has Akka without Akka.Cluster.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private string? WhyNotAsMember() => node switch
     {
-        { HasCluster: false } => node.IsReady ? null : $"{node.Config.Node} is starting.",
         { Cluster.IsTerminated: true } => $"The actor system of {node.Config.Node} has ended, but its process has not.",
         { IsReady: false } or { Cluster.SelfMember.Status: MemberStatus.Removed or MemberStatus.Joining } =>
             $"{node.Config.Node} is not a member of a cluster yet.",

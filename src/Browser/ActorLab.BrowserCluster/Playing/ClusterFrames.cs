@@ -1,4 +1,3 @@
-using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Playground;
 
@@ -7,14 +6,14 @@ namespace ActorLab.BrowserCluster;
 /// <summary>Makes the frames of a run: what a lab of an application would send, and also its branches.</summary>
 public static class ClusterFrames
 {
-    public static AboutFrame About(ClusterRun run) => new(
-        run.Application.SummaryOf(run.Setup),
+    public static AboutFrame About(PlayedRun run) => new(
+        run.Summary,
         $"Akka.NET {typeof(Akka.Actor.ActorSystem).Assembly.GetName().Version!.ToString(3)}", HasRoles: false, Decides: false,
-        GivesUp: null, Variants: [], Faults: null, run.Application.Parameters, Descriptions.Of(run.Commands.Palettes));
+        GivesUp: null, Variants: [], Faults: null, run.Parameters, Descriptions.Of(run.Commands.Palettes));
 
     /// <param name="run">At the moment that is shown.</param>
     /// <param name="look">Null if the page does not show the actors.</param>
-    public static Frame Of(ClusterRun run, ActorsLook? look)
+    public static Frame Of(PlayedRun run, ActorsLook? look)
     {
         var frame = Of(run, run.Now) with { Events = run.Branch[^1].Marks, Play = PlayOf(run) };
         if (look is null)
@@ -29,25 +28,25 @@ public static class ClusterFrames
             Play = frame.Play! with
             {
                 Name = step is null ? run.Now.Name : ClusterMoment.ExactNameOf(step.At),
-                Lines = step?.Source is var (file, line) ? [new SourceLine(file, line)] : [],
+                Lines = run.Cursor.CurrentLine is var (file, line) ? [new SourceLine(file, line)] : [],
             },
         };
     }
 
     /// <summary>Any moment, as the last one of a run without branches.</summary>
-    public static Frame EndingAt(ClusterRun run, ClusterMoment last)
+    public static Frame EndingAt(PlayedRun run, ClusterMoment last)
     {
         var saved = new SavedFrame(run.SetupJson, [TimedMove.UpTo(last, last.Time)], 0, null);
-        return Of(run, last) with { Play = new PlayFrame(last.Number, last.Number, last.Name, 0, [TitleOf(last)], saved) };
+        return Of(run, last) with { Play = new PlayFrame(last.Number, last.Number, last.Name, 0, [last.Title], saved) };
     }
 
-    private static Frame Of(ClusterRun run, ClusterMoment now)
+    private static Frame Of(PlayedRun run, ClusterMoment now)
     {
         var scenario = new ScenarioFrame(
-            ClusterSetup.Name, new Dictionary<string, int>(), run.Application.SummaryOf(run.Setup), "", HasLeaders: false, [],
+            PlayedRun.Name, new Dictionary<string, int>(), run.Summary, "", HasLeaders: false, [],
             Array.ConvertAll(now.Verdicts, verdict => verdict.ToFrame()))
         {
-            Load = now.HasClients ? new LoadStatus(run.Setup.Rate, now.Requests.Summary) : null,
+            Load = now.Rate is { } rate ? new LoadStatus(rate, now.Requests.Summary) : null,
             Periods = now.Periods,
             Operations = now.Operations,
         };
@@ -62,13 +61,13 @@ public static class ClusterFrames
         };
     }
 
-    private static PlayFrame PlayOf(ClusterRun run)
+    private static PlayFrame PlayOf(PlayedRun run)
     {
         var now = run.Now;
         var ahead = run.Branch.ElementAtOrDefault(now.Number + 1);
         string[][] moves = [.. run.Tips.Select(tip => TimedMove.UpTo(tip, tip.Time))];
         var saved = new SavedFrame(run.SetupJson, moves, run.BranchNumber, ahead is null ? null : now.Number);
-        return new PlayFrame(now.Number, run.Branch.Count - 1, now.Name, run.BranchNumber, [.. run.Tips.Select(TitleOf)], saved)
+        return new PlayFrame(now.Number, run.Branch.Count - 1, now.Name, run.BranchNumber, [.. run.Tips.Select(tip => tip.Title)], saved)
         {
             Ending = now.Ending,
             ExitCode = now.ExitCode,
@@ -77,9 +76,4 @@ public static class ClusterFrames
             NextCommand = ahead?.Command,
         };
     }
-
-    private static string TitleOf(ClusterMoment tip) =>
-        Array.Find(tip.Verdicts, verdict => verdict.Verdict == VerdictKind.Violated) is { } broken
-            ? $"{tip.Name}: {broken.Name} is broken"
-            : tip.Name;
 }

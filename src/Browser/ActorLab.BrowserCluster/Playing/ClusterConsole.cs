@@ -10,42 +10,37 @@ namespace ActorLab.BrowserCluster;
 public sealed class ClusterConsole
 {
     private readonly Set<NodeId> _ids;
-    private readonly Func<LiveCluster> _reach;
+    private readonly Func<IPlayedNodes> _reach;
+    private readonly HostCommands _host;
     private readonly int _moment;
     private readonly bool _hasCluster;
 
     /// <param name="now">What was seen.</param>
     /// <param name="reach">Brings the nodes to that moment, which can take a while.</param>
-    /// <param name="addOwn">Adds the application's palettes to the others.</param>
-    public ClusterConsole(ClusterMoment now, Func<LiveCluster> reach, Func<IReadOnlyList<Palette>, IReadOnlyList<Palette>> addOwn)
+    /// <param name="host">What only these nodes have.</param>
+    public ClusterConsole(ClusterMoment now, Func<IPlayedNodes> reach, HostCommands host)
     {
+        _host = host;
         _ids = [.. now.Akka.Nodes.Select(node => new NodeId(node.Name))];
         _reach = reach;
         _moment = now.Number;
         _hasCluster = !now.Akka.Nodes.All(node => node.IsStandalone);
         var verdict = FaultSyntax.Verdict with { Parameters = [FaultSyntax.Verdict.Parameters[0].Optional()], Example = "live verdict" };
         var tail = LogSyntax.Tail with { Parameters = [LogSyntax.Grep, LogSyntax.OfNodes, LogSyntax.Lines.Or(40)] };
-        var inspector = new InspectorPalettes(new InProcessCluster(() => now.Akka, node => reach()[node].View));
+        var inspector = new InspectorPalettes(new StandingCluster(() => now.Akka, () => reach().Inspected));
         var nodes = new NodeFaultCommands(reach);
         var network = new NetworkFaultCommands(reach, rule => reach().Admit(rule), () => reach().LastRule + 1);
-        Palette[] ofCluster =
-        [
-            InspectorPalettes.With(inspector.Cluster,
-            [
-                OnCluster(AkkaSyntax.Leave, MembershipCommands.Leave), OnCluster(AkkaSyntax.Down, MembershipCommands.Down),
-                OnCluster(AkkaSyntax.Join, MembershipCommands.Join), OnCluster(AkkaSyntax.DownUnreachable, MembershipCommands.DownLost),
-            ]),
-            inspector.Sharding,
-        ];
-        Palettes = new PaletteSet(addOwn(
+        Palette[] ofCluster = [InspectorPalettes.With(inspector.Cluster, host.OfMembers), inspector.Sharding];
+        Command?[] ofProcesses =
+            [.. nodes.Common, host.CanStarve ? nodes.Starve : null, nodes.Stop(host.StopsWithin), nodes.Start, nodes.Restart, host.AddNode];
+        Palettes = new PaletteSet(host.AddOwn(
         [
             .. _hasCluster ? ofCluster : [],
             InspectorPalettes.With(inspector.Actor, [MessageCommands.QueriesAt(now).Fields]),
             inspector.Remote,
             new Palette("node", FaultSyntax.NodeSummary,
             [
-                .. nodes.Common, nodes.Starve, nodes.Stop(LiveCluster.StopsWithin), nodes.Start, nodes.Restart,
-                OnCluster(AkkaSyntax.Add, MembershipCommands.Add),
+                .. ofProcesses.OfType<Command>(),
                 FaultSyntax.List.Doing(c =>
                     c.Table(["node", "process"], now.Akka.Nodes.Select(Cell[] (node) => [node.Name, node.Life.ToWord()]))),
             ]),
@@ -72,6 +67,9 @@ public sealed class ClusterConsole
 
     /// <exception cref="BadInput">It is none of these commands.</exception>
     public bool OnlyReads(string line) => Parse(line).Command.OnlyReads;
+
+    /// <inheritdoc cref="OnlyReads" path="/exception"/>
+    public CommandContext ArgumentsOf(string line) => Parse(line).Given;
 
     /// <summary>A refusal is thrown, unless the command only reads and has printed something.</summary>
     public Reply Run(string line)
@@ -120,18 +118,17 @@ public sealed class ClusterConsole
         }
     }
 
-    private Command OnCluster(Command syntax, Action<LiveCluster, CommandContext> act) => syntax.Doing(c => act(_reach(), c));
-
     private (Command Command, CommandContext Given) Parse(string line)
     {
-        var namesLease = Commands.WordsOf(line) is ["partition", ..] && line.Contains(LeaseLinks.Store.Name, StringComparison.Ordinal);
+        var namesLease = _host.WithLeases is not null && Commands.WordsOf(line) is ["partition", ..]
+            && line.Contains(LeaseLinks.Store.Name, StringComparison.Ordinal);
         if (!_hasCluster && Commands.WordsOf(line) is ["cluster" or "cluster-sharding", ..])
         {
             throw new CommandFailed("This program has no cluster.");
         }
 
         var (palette, name, given) = Commands.Parse(line, Palettes, namesLease ? _ids.Add(LeaseLinks.Store) : _ids, WhyAbsent);
-        var withLease = namesLease ? LeasePartitions.Find(name, _reach) : null;
+        var withLease = namesLease ? _host.WithLeases!(name) : null;
         return (withLease ?? Palettes.Find(palette, name).Command, given);
     }
 

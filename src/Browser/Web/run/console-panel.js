@@ -20,7 +20,7 @@ export class ConsolePanel {
 
   /**
    * @param {HTMLElement} column
-   * @param {import("./engine-backend.js").EngineBackend} backend
+   * @param {import("./played-backend.js").PlayedBackend} backend
    * @param {() => boolean} isNeeded Whether the run cannot do without the column.
    */
   constructor(column, backend, isNeeded) {

@@ -10,7 +10,7 @@ namespace ActorLab.BrowserCluster;
 /// The step of the record that the page shows, within a run's moment. Looking at steps runs nothing. At the end of a branch, the nodes
 /// run on to the next step and halt there, so that the reader can act on it.
 /// </summary>
-public sealed class MessageCursor(ClusterRun run)
+public sealed class MessageCursor(PlayedRun run)
 {
     private const long MaxWaitMicros = 30_000_000, MaxWaitWhileHeldMicros = 2_000_000;
     private const int MaxRecentSteps = 3_000, MaxLines = 200;
@@ -26,6 +26,10 @@ public sealed class MessageCursor(ClusterRun run)
     /// <summary>Null while the page shows a stretch of time.</summary>
     public MessageStep? Current => Place is { } place ? run.Now.Messages.Steps[place] : null;
 
+    /// <summary>The handler of that step. A callback of Akka's has none, so it gets the line of what it has sent.</summary>
+    public CodeLine? CurrentLine => Current is not { } step ? null
+        : step.Source ?? Array.Find(run.Now.Messages.Steps, sent => sent.What == HopEvent.Sent && sent.Hop!.Cause == step.Hop?.Id)?.Source;
+
     /// <summary>A halt shows its last step. So does a command that has struck a message.</summary>
     private int? Place
     {
@@ -37,7 +41,7 @@ public sealed class MessageCursor(ClusterRun run)
                 return chosen;
             }
 
-            var last = run.Now.IsHalt ? Array.FindLastIndex(steps, HopWords.IsHalt)
+            var last = run.Now.IsHalt ? Array.FindLastIndex(steps, StepKinds.IsHalt)
                 : run.Now.Time == run.Now.Before?.Time ? Array.FindLastIndex(steps, IsMove) : -1;
             return last < 0 ? null : last;
         }
@@ -50,7 +54,7 @@ public sealed class MessageCursor(ClusterRun run)
     /// </summary>
     public void Next(ActorsLook look)
     {
-        var ahead = StepsFromHere(forward: true).Where(found => HopWords.IsHalt(found.Step));
+        var ahead = StepsFromHere(forward: true).Where(found => StepKinds.IsHalt(found.Step));
         if (Show(ahead.FirstOrDefault(found => IsWanted(found.Step, look)).Position) || Show(ahead.FirstOrDefault().Position))
         {
             return;
@@ -63,7 +67,7 @@ public sealed class MessageCursor(ClusterRun run)
         while (run.Now is { Ending: null } && run.Now.Time < limit)
         {
             run.Take(TimedMove.Of(run.Now.Time, StepCommand.LineOf(1)));
-            if (Array.FindIndex(run.Now.Messages.Steps, HopWords.IsHalt) is >= 0 and var first)
+            if (Array.FindIndex(run.Now.Messages.Steps, StepKinds.IsHalt) is >= 0 and var first)
             {
                 Show((run.Now, first));
                 return;
@@ -76,7 +80,7 @@ public sealed class MessageCursor(ClusterRun run)
 
     public void Previous(ActorsLook look)
     {
-        var behind = StepsFromHere(forward: false).Where(found => HopWords.IsHalt(found.Step));
+        var behind = StepsFromHere(forward: false).Where(found => StepKinds.IsHalt(found.Step));
         if (!Show(behind.FirstOrDefault(found => IsWanted(found.Step, look)).Position))
         {
             Show(behind.FirstOrDefault().Position);
@@ -116,7 +120,7 @@ public sealed class MessageCursor(ClusterRun run)
     {
         if (_chosen is var (moment, place) && moment == run.Now && moment.Time > moment.Before?.Time)
         {
-            var halts = moment.Messages.Steps.Take(place + 1).Count(HopWords.IsHalt);
+            var halts = moment.Messages.Steps.Take(place + 1).Count(StepKinds.IsHalt);
             if (!moment.IsHalt || halts < StepCommand.StepsIn(TimedMove.Parse(moment.Move).Line))
             {
                 run.GoTo(moment.Number - 1);

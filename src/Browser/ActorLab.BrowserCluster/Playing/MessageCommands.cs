@@ -9,7 +9,7 @@ namespace ActorLab.BrowserCluster;
 /// <summary><c>message</c>: lists and follows the program's messages, and lets the reader be the network for them.</summary>
 /// <param name="now">The moment at which a command is typed.</param>
 /// <param name="reach">Brings the nodes to that moment.</param>
-internal sealed class MessageCommands(ClusterMoment now, Func<LiveCluster> reach)
+internal sealed class MessageCommands(ClusterMoment now, Func<IPlayedNodes> reach)
 {
     private const int MaxCount = 100_000;
 
@@ -64,21 +64,18 @@ internal sealed class MessageCommands(ClusterMoment now, Func<LiveCluster> reach
 
     private static bool IsOwn(Hop? hop, string type) => hop?.Is(HopTraits.Own) == true && new HopPattern(type, null, null).Matches(hop);
 
-    private static void Note(LiveCluster cluster, CommandContext c, string clause)
+    private static void Note(IMessageFaults faults, CommandContext c, string clause)
     {
-        var recorder = cluster.Messages.Recorder;
-        cluster.Judges.IsDisturbed = true;
-        recorder.Write(HopEvent.Noted, recorder.CodeOn(cluster.Nodes[0].Name), null, clause);
+        faults.Note(clause);
         c.Line($"{clause}.");
     }
 
     private void Strike(CommandContext c, bool holds)
     {
         var pattern = PatternOf(c);
-        var cluster = reach();
-        var faults = cluster.Messages.Faults;
+        var faults = reach().MessageFaults;
         Action<Hop> strike = holds ? faults.Hold : faults.Drop;
-        var chosen = Chosen(c, cluster.Messages.State.Remote.Where(remote => !holds || !remote.IsHeld));
+        var chosen = Chosen(c, faults.UnderWay.Where(remote => !holds || !remote.IsHeld));
         var word = holds ? "held" : "dropped";
         int? left = c.Flag("all") ? null : (int)c.Integer("count") - chosen.Count;
         if (left != 0)
@@ -86,8 +83,8 @@ internal sealed class MessageCommands(ClusterMoment now, Func<LiveCluster> reach
             var what = pattern.Type ?? "message of the program";
             var way = $"{(pattern.From is null ? "" : $" from {pattern.From}")}{(pattern.To is null ? "" : $" to {pattern.To}")}";
             var which = left switch { null => $"Each {what}", 1 => $"The next {what}", _ => $"The next {left} times, a {what}" };
-            faults.Await(pattern, left, strike);
-            Note(cluster, c, $"{which}{(way == "" ? " between nodes" : way)} will be {word}");
+            faults.Await(pattern, left, holds);
+            Note(faults, c, $"{which}{(way == "" ? " between nodes" : way)} will be {word}");
             if (pattern.Type is { } type && !now.Record.Stretches.SelectMany(steps => steps).Any(step => IsOwn(step.Hop, type)))
             {
                 c.Line($"The record has no {type} of the program's so far. Akka's own messages are never {word} this way.", Tone.Warn);
@@ -96,7 +93,6 @@ internal sealed class MessageCommands(ClusterMoment now, Func<LiveCluster> reach
 
         foreach (var hop in chosen)
         {
-            cluster.Judges.IsDisturbed = true;
             strike(hop);
             c.Line($"{HopWords.LabelOf(hop)} from {hop.From.Node} to {hop.To.Node} is {word}.");
         }
@@ -105,11 +101,11 @@ internal sealed class MessageCommands(ClusterMoment now, Func<LiveCluster> reach
     private void Release(CommandContext c)
     {
         var pattern = PatternOf(c);
-        var cluster = reach();
-        var chosen = Chosen(c, cluster.Messages.State.Remote.Where(remote => remote.IsHeld));
-        if (c.Flag("all") && cluster.Messages.Faults.EndRules(pattern))
+        var faults = reach().MessageFaults;
+        var chosen = Chosen(c, faults.UnderWay.Where(remote => remote.IsHeld));
+        if (c.Flag("all") && faults.EndRules(pattern))
         {
-            Note(cluster, c, "Later messages will pass");
+            Note(faults, c, "Later messages will pass");
         }
         else if (chosen.Count == 0)
         {
@@ -118,16 +114,16 @@ internal sealed class MessageCommands(ClusterMoment now, Func<LiveCluster> reach
 
         foreach (var hop in chosen)
         {
-            cluster.Messages.Faults.Release(hop);
+            faults.Release(hop);
             c.Line($"{HopWords.LabelOf(hop)} from {hop.From.Node} to {hop.To.Node} is released.");
         }
     }
 
     private void StrikeWrite(CommandContext c, JournalFault fault, string fate)
     {
-        var cluster = reach();
+        var faults = reach().MessageFaults;
         var writer = c.TextOrNull("of");
-        cluster.Messages.Faults.AwaitWrite(writer, fault);
-        Note(cluster, c, $"The next write{(writer is null ? "" : $" of {SafeText.Shorten(writer, 60)}")} {fate}");
+        faults.AwaitWrite(writer, fault);
+        Note(faults, c, $"The next write{(writer is null ? "" : $" of {SafeText.Shorten(writer, 60)}")} {fate}");
     }
 }

@@ -2,23 +2,19 @@
 import { openSheet } from "../base/dialogs.js";
 import { button, make, put, say, update } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
-import { outcomeOf } from "../run/steps.js";
+import { outcomeOf } from "./steps.js";
 
-/** @typedef {import("./engine-backend.js").EngineBackend} Backend */
-/** @typedef {{title: string, turns: import("../run/backend.js").Turn[], hasMore: boolean}} Side */
+/** @typedef {import("./played-backend.js").PlayedBackend} Backend */
+/** @typedef {{title: string, turns: import("./backend.js").Turn[], hasMore: boolean}} Side */
 
 /** @param {number} branch */
 const letterOf = branch => String.fromCharCode(65 + branch);
 
 /**
- * @param {Backend} backend
- * @param {number} one
- * @param {number} other
+ * @param {{fork: string, sides: Side[], differences: string[][], moreDifferences: number}} comparison
+ * @param {string[]} letters What the two sides are called.
  */
-async function comparisonOf(backend, one, other) {
-  /** @type {{fork: string, sides: Side[], differences: string[][], moreDifferences: number}} */
-  const { fork, sides, differences, moreDifferences } = await backend.ask({ do: "compare", one, other }, 30);
-  const letters = [one, other].map(letterOf);
+export function tableOf({ fork, sides, differences, moreDifferences }, letters) {
   /** @param {"th" | "td"} tag @param {string[]} cells */
   const row = (tag, cells) => make("tr", {}, cells.map(cell => make(tag, {}, cell)));
   return [
@@ -39,7 +35,9 @@ function openComparison(backend) {
     { "aria-label": side ? "Second branch" : "First branch", "change": show },
     branches.map((title, i) => make("option", { selected: i === chosen && "" }, `${letterOf(i)}: ${title}`))));
   function show() {
-    comparisonOf(backend, selects[0].selectedIndex, selects[1].selectedIndex).catch(messageOf).then(parts => put(result, parts));
+    const [one, other] = selects.map(select => select.selectedIndex);
+    backend.ask({ do: "compare", one, other }, 30).then(found => tableOf(found, [one, other].map(letterOf)), messageOf)
+      .then(parts => put(result, parts));
   }
   backend.pause();
   openSheet("Compare two branches", make("div", { class: "buttons" }, selects), result);
@@ -47,7 +45,7 @@ function openComparison(backend) {
 }
 
 /** @param {Backend} backend */
-export function branchesOf(backend, { canCompare = true } = {}) {
+export function branchesOf(backend) {
   const list = make("div", { "class": "buttons branches", "role": "group", "aria-label": "Branches" });
   backend.frames.add(({ play }) => {
     const { branch, branches = [], nextCommand } = play ?? {};
@@ -58,7 +56,7 @@ export function branchesOf(backend, { canCompare = true } = {}) {
         backend.pause();
         backend.tryTo({ do: "branch", number });
       }, { "aria-current": String(number === branch) })),
-      canCompare && choices.length > 0 && button("Compare…", () => openComparison(backend)),
+      choices.length > 0 && button("Compare…", () => openComparison(backend)),
       nextCommand && button(`Go on without “${nextCommand}”`, async () => {
         if (await backend.tryTo({ do: "take", move: "" })) backend.playback.play();
       }),

@@ -1,0 +1,121 @@
+using ActorLab.Applications;
+using ActorLab.Console;
+
+namespace ActorLab.Lab;
+
+/// <summary>A project with its newest build that has worked, and the run of that build.</summary>
+/// <param name="project">What is built.</param>
+/// <param name="job">Each build's run is this one.</param>
+/// <param name="gate">Held by whoever uses a run.</param>
+/// <param name="progress">Told how far a start or a long move is.</param>
+/// <param name="progressOfBuild">Told what the build and the workers remark, at any time.</param>
+/// <param name="stopped">Ends any wait.</param>
+internal sealed class OpenProject(
+    PlayedProject project, StormJob job, Lock gate, Action<string> progress, Action<string> progressOfBuild, CancellationToken stopped)
+    : IDisposable
+{
+    private PlayWorker? _worker;
+    private bool _needsNewLauncher;
+
+    public PlayedProject Project => project;
+
+    /// <summary>Null until a build has worked.</summary>
+    public WorkerLauncher? Launcher { get; private set; }
+
+    /// <inheritdoc cref="Launcher"/>
+    public ProjectRun? Run { get; private set; }
+
+    /// <summary>The run whose commands the next build repeats, and which it is then compared with.</summary>
+    public ProjectRun? Earlier { get; set; }
+
+    /// <summary>Why one of those commands was left out; null if none was.</summary>
+    public string? LeftOut { get; private set; }
+
+    /// <summary>Whether the next build repeats no commands.</summary>
+    public bool StartsAfresh { get; set; }
+
+    /// <summary>When the last build began.</summary>
+    public DateTime BuiltAt { get; private set; }
+
+    /// <summary>Gives it the lab's servers for the addresses that it has tried in vain, from the next build on.</summary>
+    public void AddServers() => _needsNewLauncher |= Run is not null && project.TryAddServers(Run.Latest.Standing.Missing);
+
+    /// <summary>Builds and starts it, with remedies if it does not start. Then it takes the steps of the run before.</summary>
+    /// <exception cref="BadInput">It does not build, so the run before stays.</exception>
+    public async Task Build(string? compiler)
+    {
+        BuiltAt = DateTime.UtcNow;
+        var before = StartsAfresh ? null : Run?.Serving is null ? Earlier : Run;
+        StartsAfresh = false;
+        do
+        {
+            await project.Build(compiler, progress, stopped).ConfigureAwait(false);
+            var launcher = await UpdatedLauncher().ConfigureAwait(false);
+            lock (gate)
+            {
+                _needsNewLauncher = !TryStart(launcher);
+                if (!_needsNewLauncher)
+                {
+                    Continue(before);
+                }
+            }
+        }
+        while (_needsNewLauncher);
+    }
+
+    public void Dispose()
+    {
+        _worker?.Dispose();
+        Launcher?.Dispose();
+    }
+
+    private async Task<WorkerLauncher> UpdatedLauncher()
+    {
+        if (Launcher is not null && !_needsNewLauncher)
+        {
+            using var none = new WorkerPool(Launcher);
+            if (await Launcher.TryReload(none, project.Nodes, stopped).ConfigureAwait(false))
+            {
+                return Launcher;
+            }
+        }
+
+        return await WorkerLauncher.Prepare(project.Request, project.Nodes, progressOfBuild, stopped).ConfigureAwait(false);
+    }
+
+    /// <returns>False if a remedy has changed how it is to be started.</returns>
+    private bool TryStart(WorkerLauncher launcher)
+    {
+        if (launcher != Launcher)
+        {
+            Dispose();
+            Launcher = launcher;
+            _worker = new PlayWorker(launcher, stopped);
+        }
+
+        progress("starting it");
+        Run = new ProjectRun(_worker!, launcher.Application, job, progress);
+        Run.AwaitServing();
+        var nodes = Run.Latest;
+        var hasFailed = Run.Serving is null && Run.Now.ExitCode != 0;
+        var isRemedied = job.Storm is null && (hasFailed
+            ? project.TryRemedy(nodes.Standing, lacksCluster: Run.Application.HasCluster && !nodes.HasSeenCluster)
+            : project.TryAddServers(nodes.Standing.Missing));
+        return !isRemedied;
+    }
+
+    private void Continue(ProjectRun? before)
+    {
+        Earlier = before;
+        LeftOut = null;
+        if (Run!.HasOwnEnd)
+        {
+            progress("playing its faults and operations");
+            Run.PlayToEnd();
+        }
+        else if (before is not null)
+        {
+            LeftOut = Run.Repeat(before);
+        }
+    }
+}

@@ -1,0 +1,303 @@
+using System.Text.Json.Nodes;
+using System.Threading.Channels;
+using ActorLab.Applications;
+using ActorLab.BrowserCluster;
+using ActorLab.Console;
+using ActorLab.Controller;
+using ActorLab.Playground;
+using ActorLab.Seeded;
+using ActorLab.Workbench;
+
+namespace ActorLab.Lab;
+
+/// <summary>
+/// What <c>lab play PATH</c> holds: the project's run, and perhaps a failure in front of it. It builds again whenever a source is saved.
+/// Builds and other changes of what is shown take turns, in <see cref="Run"/>.
+/// </summary>
+internal sealed partial class PlaySession : IDisposable
+{
+    private readonly Channel<Func<Task>> _changes = Channel.CreateBounded<Func<Task>>(8);
+    private readonly Action<string> _tell;
+    private readonly CancellationToken _stopped;
+    private CompilerServer? _compiler;
+    private OpenProject _own;
+    private OpenProject? _failure;
+
+    /// <param name="project">What was named.</param>
+    /// <param name="job">Its run.</param>
+    /// <param name="tell">Shows a sentence in the terminal.</param>
+    /// <param name="stopped">Ends everything.</param>
+    public PlaySession(PlayedProject project, StormJob job, Action<string> tell, CancellationToken stopped)
+    {
+        _tell = tell;
+        _stopped = stopped;
+        Status = new StatusBoard(project.Name);
+        _own = Open(project, job);
+    }
+
+    public StatusBoard Status { get; }
+
+    /// <summary>Held by whoever uses a run.</summary>
+    private Lock Gate { get; } = new();
+
+    private OpenProject Shown => _failure ?? _own;
+
+    private bool IsBuilding { get; set; }
+
+    /// <summary>Returns when it is stopped.</summary>
+    public async Task Run()
+    {
+        try
+        {
+            _compiler = await CompilerServer.Start(Environment.CurrentDirectory, _stopped).ConfigureAwait(false);
+            for (Func<Task> change = Build; ; change = await NextChange().ConfigureAwait(false))
+            {
+                await EndWork().ConfigureAwait(false);
+                await Make(change).ConfigureAwait(false);
+            }
+        }
+        catch (OperationCanceledException) when (_stopped.IsCancellationRequested)
+        {
+            await EndWork().ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Lets something use the run that is shown, while nothing else does.</summary>
+    /// <exception cref="CommandFailed">There is none.</exception>
+    public T Use<T>(Func<ProjectRun, T> use)
+    {
+        lock (Gate)
+        {
+            var run = Shown.Run ?? throw new CommandFailed(Status.Now.Trouble ?? "The project has not started yet.");
+            var result = use(run);
+            var servers = Shown.Project.ServersFor(run.Latest.Standing.Missing);
+            Status.Change(status => status with { Servers = servers, Progress = IsBuilding ? status.Progress : null });
+            return result;
+        }
+    }
+
+    /// <summary>Answers a request of the player. Whatever run it asks to open, it gets the one that is shown.</summary>
+    public object AnswerPlayer(EngineRequest request) => Use(run => request is PageRequest.Open open
+        ? ClusterFrames.Of(run, open.Actors) with { About = ClusterFrames.About(run), Trouble = Shown.LeftOut }
+        : new RunRequests(run).Answer(request));
+
+    /// <summary>Answers a <see cref="ProjectRequest"/>. What takes long is only begun, and shows in the status.</summary>
+    public object? AnswerPage(EngineRequest request) => request switch
+    {
+        ProjectRequest.Source(var file) => new JsonObject { ["text"] = Secrets.HideGiven(Shown.Project.ReadSource(file)) },
+        ProjectRequest.CompareBuilds => Use(run => RunComparison.Of(
+            (Shown.Earlier ?? throw new CommandFailed("There is no earlier build.")).Branch[^1], run.Branch[^1])),
+        ProjectRequest.Choose(var programs) => Later(() => Choose(programs)),
+        ProjectRequest.StartAfresh => Later(StartAfresh),
+        ProjectRequest.AddServers => Later(AddServers),
+        ProjectRequest.Keep => Later(Keep),
+        ProjectRequest.BackToOwnRun => Later(BackToOwnRun),
+        ProjectRequest.FindBug { FromHere: true } => Use(FindBugFromHere),
+        ProjectRequest.FindBug => Use(_ => FindBug()),
+        ProjectRequest.Debug => Use(Debug),
+        ProjectRequest.StopWork => StopWork(),
+        _ => throw Requests.Unknown(request),
+    };
+
+    public void Dispose()
+    {
+        lock (Gate)
+        {
+            _failure?.Dispose();
+            _own.Dispose();
+        }
+
+        _work?.Stop.Dispose();
+        _compiler?.Dispose();
+    }
+
+    /// <summary>Opens the run of a failure's file.</summary>
+    public static (PlayedProject Project, StormJob Job) ReplayOf(StormFile file, Action<string> warn)
+    {
+        var app = WithheldSecrets.OfUser.Restore(file.App, file.Withheld, warn);
+        return (new PlayedProject(app, file.Nodes, isAsGiven: true), file.ToJob());
+    }
+
+    private static string NewsOf(RunFinding broken) => $"“{broken.Name}” is broken. {broken.Sentence}";
+
+    private OpenProject Open(PlayedProject project, StormJob job) => new(project, job, Gate, ShowProgress, ShowIfBuilding, _stopped);
+
+    private void ShowIfBuilding(string text) => Status.Change(status => IsBuilding ? status with { Progress = Secrets.Hide(text) } : status);
+
+    private void ShowProgress(string text) => Status.Change(status => status with { Progress = Secrets.Hide(text) });
+
+    private object? Later(Func<Task> change) =>
+        _changes.Writer.TryWrite(change) ? null : throw new CommandFailed("The lab is still busy with your earlier requests.");
+
+    private async Task<Func<Task>> NextChange()
+    {
+        using var chosen = CancellationTokenSource.CreateLinkedTokenSource(_stopped);
+        var isUnbuilt = Shown.BuiltAt == default;
+        var saved = isUnbuilt ? Task.Delay(Timeout.Infinite, chosen.Token) : Shown.Project.AwaitChange(Shown.BuiltAt, chosen.Token);
+        await Task.WhenAny(saved, _changes.Reader.WaitToReadAsync(chosen.Token).AsTask()).ConfigureAwait(false);
+        await chosen.CancelAsync().ConfigureAwait(false);
+        _stopped.ThrowIfCancellationRequested();
+        return _changes.Reader.TryRead(out var asked) ? asked : Build;
+    }
+
+    private async Task Make(Func<Task> change)
+    {
+        IsBuilding = true;
+        Status.Change(status => status with { Progress = "building it", Trouble = null });
+        var before = Shown.Run;
+        string? trouble = null;
+        try
+        {
+            await change().ConfigureAwait(false);
+        }
+        catch (Exception e) when (IsTrouble(e))
+        {
+            trouble = e.Message;
+        }
+
+        lock (Gate)
+        {
+            IsBuilding = false;
+            Publish(Shown, isOtherRun: Shown.Run != before, trouble);
+        }
+    }
+
+    private static bool IsTrouble(Exception e) =>
+        e is BadInput or CommandFailed or CannotSimulate or IOException or UnauthorizedAccessException;
+
+    private void Publish(OpenProject open, bool isOtherRun, string? trouble)
+    {
+        var run = open.Run;
+        trouble ??= run is { Serving: null, Now: { ExitCode: null, Ending: { } ending } } ? $"It did not start. {ending}" : null;
+        Status.Change(status => status with
+        {
+            Run = status.Run + (isOtherRun && run is not null ? 1 : 0),
+            Progress = null,
+            Trouble = trouble is null ? null : Secrets.Hide(trouble),
+            Choices = [.. open.Project.Choices],
+            Notes = [.. open.Project.Notes.Concat(run?.Latest.Standing.Warnings ?? []).Select(Secrets.Hide)],
+            Servers = run is null ? null : open.Project.ServersFor(run.Latest.Standing.Missing),
+            Forms = run?.Forms ?? [],
+            CanKeep = open.Project.IsDrafted && run?.Serving is not null,
+            HasEarlier = open.Earlier is not null,
+            HasOwnRunBehind = _failure is not null,
+        });
+        _tell(Status.Now.Trouble ?? (run is null ? "Choose its programs in the page." : $"{open.Project.Name} is on the stage."));
+    }
+
+    private void ShowNews(string? news, bool isBad = false) =>
+        Status.Change(status => status with { News = news is null ? null : Secrets.Hide(news), IsBadNews = isBad });
+
+    private async Task Build()
+    {
+        var open = Shown;
+        if (open.Project.Choices.Count > 0)
+        {
+            return;
+        }
+
+        await open.Build(_compiler?.Name).ConfigureAwait(false);
+        ShowVerdict(open);
+    }
+
+    private void ShowVerdict(OpenProject open)
+    {
+        var end = open.Run!.Branch[^1];
+        var broken = Array.Find(end.Verdicts, verdict => verdict.IsBroken);
+        if (open.Run.Serving is null || (open.Earlier is null && !open.Run.HasOwnEnd))
+        {
+            ShowNews(null);
+        }
+        else if (broken is not null)
+        {
+            ShowNews($"{(open.Earlier is null ? "" : "With your change, ")}{NewsOf(broken)}", isBad: true);
+        }
+        else
+        {
+            var isUndecided = end.Ending is not null && end.ExitCode != 0;
+            ShowNews(isUndecided ? $"This run is undecided. {end.Ending}"
+                : open.Earlier is null ? "This run holds."
+                : "With your change, the same requests and faults break no check. Other runs may: Find a bug tries those.");
+        }
+    }
+
+    private Task Choose(List<string> programs)
+    {
+        var choices = _own.Project.Choices.ToList();
+        _own.Project.Choose(programs.ConvertAll(choices.IndexOf));
+        return Build();
+    }
+
+    private Task AddServers()
+    {
+        Shown.AddServers();
+        return Build();
+    }
+
+    private Task StartAfresh()
+    {
+        Shown.StartsAfresh = true;
+        return Build();
+    }
+
+    private async Task Keep()
+    {
+        var drafted = _own;
+        if (!drafted.Project.IsDrafted || _failure is not null)
+        {
+            throw new CommandFailed("This run has a description already.");
+        }
+
+        var requests = Use(run => run.SentRequests());
+        var described = await drafted.Project.WriteDescription(output: null, requests, ShowProgress, _stopped).ConfigureAwait(false);
+        var open = Open(new PlayedProject(described, drafted.Project.Nodes, isAsGiven: true), drafted.Run!.Job);
+        open.Earlier = drafted.Run;
+        await Replace(drafted, open, () => _own = open).ConfigureAwait(false);
+        open.Earlier = null;
+        var command = string.Join(' ', described.Words().Select(ShellWord.Of));
+        ShowNews($"It is kept as {described.Apps[0]}, which runs now. In CI: lab simulate {command}");
+    }
+
+    private Task OpenFailure(string replay)
+    {
+        var (project, job) = ReplayOf(StormFile.Load(replay), _tell);
+        var open = Open(project, job);
+        _tell($"A failure is kept: lab play {ShellWord.Of(TestWords.Shown(replay))}");
+        return Replace(_failure, open, () => _failure = open);
+    }
+
+    /// <summary>The one before stays if the new one does not build.</summary>
+    private async Task Replace(OpenProject? before, OpenProject open, Action show)
+    {
+        try
+        {
+            await open.Build(_compiler?.Name).ConfigureAwait(false);
+        }
+        catch
+        {
+            open.Dispose();
+            throw;
+        }
+
+        lock (Gate)
+        {
+            show();
+            before?.Dispose();
+        }
+
+        ShowVerdict(open);
+    }
+
+    /// <summary>If a source was saved meanwhile, a build follows.</summary>
+    private Task BackToOwnRun()
+    {
+        lock (Gate)
+        {
+            _failure?.Dispose();
+            _failure = null;
+        }
+
+        ShowNews(null);
+        return Task.CompletedTask;
+    }
+}
