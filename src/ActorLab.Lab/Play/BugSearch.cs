@@ -32,7 +32,7 @@ internal sealed class BugSearch(Action<string> progress, CancellationToken stopp
 
         var file = Enumerable.Range(1, int.MaxValue).Select(number => Path.Combine(root, ".play", $"Search{number}.cs"))
             .First(path => !Path.Exists(path));
-        var described = await project.WriteDescription(file, [], progress, stopped).ConfigureAwait(false);
+        var described = open.Kept ?? await project.WriteDescription(file, [], progress, stopped).ConfigureAwait(false);
         using var launcher = await WorkerLauncher.Prepare(described, project.Nodes, progress, stopped).ConfigureAwait(false);
         return await Search(launcher, described, project.Nodes, root).ConfigureAwait(false);
     }

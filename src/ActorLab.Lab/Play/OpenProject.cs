@@ -1,4 +1,5 @@
 using ActorLab.Applications;
+using ActorLab.BrowserCluster;
 using ActorLab.Console;
 
 namespace ActorLab.Lab;
@@ -25,10 +26,16 @@ internal sealed class OpenProject(
     /// <inheritdoc cref="Launcher"/>
     public ProjectRun? Run { get; private set; }
 
-    /// <summary>The run whose commands the next build repeats, and which it is then compared with.</summary>
-    public ProjectRun? Earlier { get; set; }
+    /// <summary>The run of the build before, whose commands this one has repeated; null for none.</summary>
+    public ProjectRun? Earlier { get; private set; }
 
-    /// <summary>Why one of those commands was left out; null if none was.</summary>
+    /// <summary>Where this build's run was after those commands.</summary>
+    public ClusterMoment? Repeated { get; private set; }
+
+    /// <summary>What runs the description that "Keep as a test" has written; null until then.</summary>
+    public AppRequest? Kept { get; set; }
+
+    /// <summary>Why one of those commands was left out or has had less effect; null if none.</summary>
     public string? LeftOut { get; private set; }
 
     /// <summary>Whether the next build repeats no commands.</summary>
@@ -68,6 +75,10 @@ internal sealed class OpenProject(
         _worker?.Dispose();
         Launcher?.Dispose();
     }
+
+    /// <summary>Other code may send a message another way, or not at all, and so escape the fault that showed a mistake.</summary>
+    private static string? MissedMessages(int before, int now) =>
+        now < before ? $"This run has held or dropped {Core.Counted.Of(now, "message")}, and the one before {before:N0}." : null;
 
     private async Task<WorkerLauncher> UpdatedLauncher()
     {
@@ -115,7 +126,9 @@ internal sealed class OpenProject(
         }
         else if (before is not null)
         {
-            LeftOut = Run.Repeat(before);
+            LeftOut = Run.Repeat(before) ?? MissedMessages(PlayedMessages.CountStruck(before.Now), PlayedMessages.CountStruck(Run.Now));
         }
+
+        Repeated = Run.End;
     }
 }

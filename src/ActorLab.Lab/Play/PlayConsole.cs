@@ -25,12 +25,11 @@ internal sealed class PlayConsole(PlaySession session, Func<string> newLink) : S
     /// <summary>Before the project has started, it has only <c>live link</c>.</summary>
     public ConsoleHost Host()
     {
-        if (session.Status.Now.Run == 0)
+        if (session.Commands is not var (palettes, nodes))
         {
             return new ConsoleHost(new PaletteSet([new Palette(Live, "The page.", [Link])]));
         }
 
-        var (palettes, nodes) = session.Use(run => (run.Commands.Palettes.Palettes, run.Now.Akka.Nodes.Select(node => node.Name).ToList()));
         var ofRun = palettes.Select(palette => palette with
         {
             Commands = [.. palette.Commands.Where(command => (palette.Name, command.Name) != (Live, "spec")).Select(OnRun)],
@@ -45,9 +44,10 @@ internal sealed class PlayConsole(PlaySession session, Func<string> newLink) : S
         string? scenario, XunitVersion xunit, CancellationToken stopped) =>
         Task.Run(() => session.Use(run => SpecOf(run, xunit).Write(Path.Combine(Root, ProgramSpecText.Name))), stopped);
 
-    private static ApplicationSpec SpecOf(ProjectRun run, XunitVersion xunit)
+    private ApplicationSpec SpecOf(ProjectRun run, XunitVersion xunit)
     {
-        if (run.Application.Request.Draft is not null || run.Job.Storm is not null)
+        var application = run.Application with { Request = session.Kept ?? run.Application.Request };
+        if (application.Request.Draft is not null || run.Job.Storm is not null)
         {
             throw new CommandFailed(run.Job.Storm is null
                 ? "A spec needs the project's description: press Keep as a test first."
@@ -58,7 +58,7 @@ internal sealed class PlayConsole(PlaySession session, Func<string> newLink) : S
         var moments = run.Now.Path().TakeWhile(moment => moment.Akka.Program!.Clients < ClientsPhase.Finishing).ToList();
         var last = moments[^1];
         var played = new PlayedCluster(run.Application.Nodes.Count, last.Recorded, (run.Serving ?? last).Time, last.Time);
-        return new ApplicationSpec(run.Application, played, xunit)
+        return new ApplicationSpec(application, played, xunit)
         {
             Broken = [.. run.Now.Verdicts.Where(verdict => verdict.IsBroken).Select(verdict => verdict.Name)],
             LeftOut = [.. moments.Where(moment => !moment.ShowsAsFault).Select(moment => moment.Command).OfType<string>()],

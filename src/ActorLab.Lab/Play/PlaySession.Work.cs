@@ -111,9 +111,9 @@ internal sealed partial class PlaySession
             {
                 await work(stop.Token).ConfigureAwait(false);
             }
-            catch (Exception e) when (IsTrouble(e) || e is OperationCanceledException)
+            catch (Exception e)
             {
-                ShowNews(stop.IsCancellationRequested ? null : e.Message, isBad: true);
+                ShowNews(stop.IsCancellationRequested ? null : SentenceOf(e), isBad: true);
             }
             finally
             {

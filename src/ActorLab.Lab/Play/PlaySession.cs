@@ -4,11 +4,15 @@ using ActorLab.Applications;
 using ActorLab.BrowserCluster;
 using ActorLab.Console;
 using ActorLab.Controller;
+using ActorLab.Core;
 using ActorLab.Playground;
 using ActorLab.Seeded;
 using ActorLab.Workbench;
 
 namespace ActorLab.Lab;
+
+/// <summary>What a console needs to parse a line.</summary>
+internal sealed record RunCommands(IReadOnlyList<Palette> Palettes, IReadOnlyList<string> Nodes);
 
 /// <summary>
 /// What <c>lab play PATH</c> holds: the project's run, and perhaps a failure in front of it. It builds again whenever a source is saved.
@@ -19,8 +23,8 @@ internal sealed partial class PlaySession : IDisposable
     private readonly Channel<Func<Task>> _changes = Channel.CreateBounded<Func<Task>>(8);
     private readonly Action<string> _tell;
     private readonly CancellationToken _stopped;
+    private readonly OpenProject _own;
     private CompilerServer? _compiler;
-    private OpenProject _own;
     private OpenProject? _failure;
 
     /// <param name="project">What was named.</param>
@@ -36,6 +40,12 @@ internal sealed partial class PlaySession : IDisposable
     }
 
     public StatusBoard Status { get; }
+
+    /// <summary>Those of the run that is shown; null before the first. Reading them waits for no move.</summary>
+    public RunCommands? Commands { get; private set; }
+
+    /// <inheritdoc cref="OpenProject.Kept"/>
+    public AppRequest? Kept => Shown.Kept;
 
     /// <summary>Held by whoever uses a run.</summary>
     private Lock Gate { get; } = new();
@@ -78,15 +88,15 @@ internal sealed partial class PlaySession : IDisposable
 
     /// <summary>Answers a request of the player. Whatever run it asks to open, it gets the one that is shown.</summary>
     public object AnswerPlayer(EngineRequest request) => Use(run => request is PageRequest.Open open
-        ? ClusterFrames.Of(run, open.Actors) with { About = ClusterFrames.About(run), Trouble = Shown.LeftOut }
+        ? ClusterFrames.Of(run, open.Actors) with { About = ClusterFrames.About(run) }
         : new RunRequests(run).Answer(request));
 
     /// <summary>Answers a <see cref="ProjectRequest"/>. What takes long is only begun, and shows in the status.</summary>
     public object? AnswerPage(EngineRequest request) => request switch
     {
         ProjectRequest.Source(var file) => new JsonObject { ["text"] = Secrets.HideGiven(Shown.Project.ReadSource(file)) },
-        ProjectRequest.CompareBuilds => Use(run => RunComparison.Of(
-            (Shown.Earlier ?? throw new CommandFailed("There is no earlier build.")).Branch[^1], run.Branch[^1])),
+        ProjectRequest.CompareBuilds => Use(_ => RunComparison.Of(
+            (Shown.Earlier ?? throw new CommandFailed("There is no earlier build.")).End, Shown.Repeated!)),
         ProjectRequest.Choose(var programs) => Later(() => Choose(programs)),
         ProjectRequest.StartAfresh => Later(StartAfresh),
         ProjectRequest.AddServers => Later(AddServers),
@@ -122,7 +132,8 @@ internal sealed partial class PlaySession : IDisposable
 
     private OpenProject Open(PlayedProject project, StormJob job) => new(project, job, Gate, ShowProgress, ShowIfBuilding, _stopped);
 
-    private void ShowIfBuilding(string text) => Status.Change(status => IsBuilding ? status with { Progress = Secrets.Hide(text) } : status);
+    private void ShowIfBuilding(string text) =>
+        Status.Change(status => IsBuilding ? status with { Progress = Secrets.Hide(text) } : status);
 
     private void ShowProgress(string text) => Status.Change(status => status with { Progress = Secrets.Hide(text) });
 
@@ -150,9 +161,9 @@ internal sealed partial class PlaySession : IDisposable
         {
             await change().ConfigureAwait(false);
         }
-        catch (Exception e) when (IsTrouble(e))
+        catch (Exception e) when (e is not OperationCanceledException)
         {
-            trouble = e.Message;
+            trouble = SentenceOf(e);
         }
 
         lock (Gate)
@@ -162,12 +173,16 @@ internal sealed partial class PlaySession : IDisposable
         }
     }
 
-    private static bool IsTrouble(Exception e) =>
-        e is BadInput or CommandFailed or CannotSimulate or IOException or UnauthorizedAccessException;
+    /// <summary>A fault of the lab's own must not end the process, which holds the user's run.</summary>
+    private static string SentenceOf(Exception e) =>
+        e is BadInput or CommandFailed or CannotSimulate or IOException or UnauthorizedAccessException
+            ? e.Message
+            : UnexpectedError.Report("lab play", e);
 
     private void Publish(OpenProject open, bool isOtherRun, string? trouble)
     {
         var run = open.Run;
+        Commands = run is null ? null : new(run.Commands.Palettes.Palettes, run.Application.Hosts());
         trouble ??= run is { Serving: null, Now: { ExitCode: null, Ending: { } ending } } ? $"It did not start. {ending}" : null;
         Status.Change(status => status with
         {
@@ -178,7 +193,7 @@ internal sealed partial class PlaySession : IDisposable
             Notes = [.. open.Project.Notes.Concat(run?.Latest.Standing.Warnings ?? []).Select(Secrets.Hide)],
             Servers = run is null ? null : open.Project.ServersFor(run.Latest.Standing.Missing),
             Forms = run?.Forms ?? [],
-            CanKeep = open.Project.IsDrafted && run?.Serving is not null,
+            CanKeep = open is { Project.IsDrafted: true, Kept: null, Run.Serving: not null },
             HasEarlier = open.Earlier is not null,
             HasOwnRunBehind = _failure is not null,
         });
@@ -202,7 +217,7 @@ internal sealed partial class PlaySession : IDisposable
 
     private void ShowVerdict(OpenProject open)
     {
-        var end = open.Run!.Branch[^1];
+        var end = open.Run!.End;
         var broken = Array.Find(end.Verdicts, verdict => verdict.IsBroken);
         if (open.Run.Serving is null || (open.Earlier is null && !open.Run.HasOwnEnd))
         {
@@ -217,9 +232,15 @@ internal sealed partial class PlaySession : IDisposable
             var isUndecided = end.Ending is not null && end.ExitCode != 0;
             ShowNews(isUndecided ? $"This run is undecided. {end.Ending}"
                 : open.Earlier is null ? "This run holds."
-                : "With your change, the same requests and faults break no check. Other runs may: Find a bug tries those.");
+                : $"With your change, no check is broken, and {ChangesOf(open.Earlier.End, end)}. {open.LeftOut}".TrimEnd());
         }
     }
+
+    private static string ChangesOf(ClusterMoment before, ClusterMoment after) => RunComparison.DifferencesOf(before, after) switch
+    {
+        [] => "all answers and actors end as before",
+        [var first, ..] all => $"{Counted.Of(all.Count, "value")} changed, such as that of {SafeText.Shorten(first.Path, 80)}",
+    };
 
     private Task Choose(List<string> programs)
     {
@@ -240,35 +261,26 @@ internal sealed partial class PlaySession : IDisposable
         return Build();
     }
 
+    /// <summary>The run goes on without the description, whose clients would change it.</summary>
     private async Task Keep()
     {
-        var drafted = _own;
-        if (!drafted.Project.IsDrafted || _failure is not null)
+        if (!Status.Now.CanKeep)
         {
-            throw new CommandFailed("This run has a description already.");
+            throw new CommandFailed("This project has a description already, or has not started.");
         }
 
         var requests = Use(run => run.SentRequests());
-        var described = await drafted.Project.WriteDescription(output: null, requests, ShowProgress, _stopped).ConfigureAwait(false);
-        var open = Open(new PlayedProject(described, drafted.Project.Nodes, isAsGiven: true), drafted.Run!.Job);
-        open.Earlier = drafted.Run;
-        await Replace(drafted, open, () => _own = open).ConfigureAwait(false);
-        open.Earlier = null;
-        var command = string.Join(' ', described.Words().Select(ShellWord.Of));
-        ShowNews($"It is kept as {described.Apps[0]}, which runs now. In CI: lab simulate {command}");
+        var kept = _own.Kept = await _own.Project.WriteDescription(output: null, requests, ShowProgress, _stopped).ConfigureAwait(false);
+        var command = string.Join(' ', kept.Words().Select(ShellWord.Of));
+        ShowNews($"It is kept as {kept.Apps[0]}, which Find a bug and Save as spec now use. In CI: lab simulate {command}");
     }
 
-    private Task OpenFailure(string replay)
+    /// <summary>A failure that is shown stays if the new one does not build.</summary>
+    private async Task OpenFailure(string replay)
     {
         var (project, job) = ReplayOf(StormFile.Load(replay), _tell);
         var open = Open(project, job);
         _tell($"A failure is kept: lab play {ShellWord.Of(TestWords.Shown(replay))}");
-        return Replace(_failure, open, () => _failure = open);
-    }
-
-    /// <summary>The one before stays if the new one does not build.</summary>
-    private async Task Replace(OpenProject? before, OpenProject open, Action show)
-    {
         try
         {
             await open.Build(_compiler?.Name).ConfigureAwait(false);
@@ -281,8 +293,8 @@ internal sealed partial class PlaySession : IDisposable
 
         lock (Gate)
         {
-            show();
-            before?.Dispose();
+            _failure?.Dispose();
+            _failure = open;
         }
 
         ShowVerdict(open);

@@ -22,6 +22,10 @@ internal sealed class PlayedMessages(Func<PlayOrder, OrderAnswer> order) : IMess
 
     public List<RemoteHop> UnderWay => _state.Remote;
 
+    /// <summary>How many messages were held or dropped on the way to a moment.</summary>
+    public static int CountStruck(ClusterMoment last) => last.Path().SelectMany(moment => moment.Messages.Steps)
+        .Count(step => step is { What: HopEvent.Held } or { What: HopEvent.Lost, Text: Dropped });
+
     /// <summary>The id in the record of a hop that the worker names; null if it is not among the recent ones.</summary>
     public int? IdOf(int idInRun) => _merged.HopOf(idInRun)?.Id;
 

@@ -52,6 +52,9 @@ internal sealed class ProjectRun : PlayedRun
     /// <summary>Whether it has the faults and operations of a file or a scenario, and so an end of its own.</summary>
     public bool HasOwnEnd => Job.Storm is not null || Application.Demands.Scenario.Length > 0;
 
+    /// <summary>What another build's run is compared with: the end of a run that has one, and else the moment that is shown.</summary>
+    public ClusterMoment End => HasOwnEnd ? Branch[^1] : Now;
+
     /// <summary>Goes on until the program serves, or has ended.</summary>
     public void AwaitServing()
     {

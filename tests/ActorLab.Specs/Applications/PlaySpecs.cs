@@ -50,6 +50,8 @@ public sealed class PlaySpecs
         await File.WriteAllTextAsync(file, Counter.Replace("+=", "-=", StringComparison.Ordinal));
         await page.Press("Compare with the build before");
         await page.Shows("dialog tr:has-text('sum = 2')", "sum = -2");
+        await page.Shows("dialog tr:has-text('Int32 2')", "Int32 -2");
+        Assert.Equal("", await page.Locator("request-panel .answer").TextContentAsync());
         Assert.Empty(browser.Errors);
     }
 

@@ -32,7 +32,7 @@ internal static class HandRequests
         using var message = AppNode.RequestFor(request.Kind, path, request.Body == "" ? null : request.Body);
         using var response = await node.Http.SendAsync(message);
         var answer = $"{(int)response.StatusCode} {Shorten(await response.Content.ReadAsStringAsync())}".TrimEnd();
-        return (int)response.StatusCode < 500 ? answer : throw new HttpRequestException($"The status was {answer}");
+        return (int)response.StatusCode < 500 ? answer : throw new HttpRequestException($"The status was {answer.Split('\n')[0]}");
     }
 
     private static async Task<string> SendToActor(AppNode node, HandRequest request, bool waits)

@@ -16,15 +16,24 @@ public static class RunComparison
         var same = StepsOf(left.Skip(shared)).Zip(StepsOf(right.Skip(shared)))
             .TakeWhile(pair => pair.First.Text == pair.Second.Text).ToList();
         var fork = same.Count > 0 ? same[^1].First.At : left[Math.Max(0, shared - 1)].Time;
-        var (before, after) = (FactsOf(one), FactsOf(other));
-        var differences = before.Keys.Union(after.Keys)
-            .Select(name => new Difference(name, before.GetValueOrDefault(name, "none"), after.GetValueOrDefault(name, "none")));
-        return Comparison.Of(ClusterMoment.NameOf(fork), [SideOf(left), SideOf(right)], differences);
+        return Comparison.Of(ClusterMoment.NameOf(fork), [SideOf(left), SideOf(right)], DifferencesOf(one, other));
 
         ComparedSide SideOf(List<ClusterMoment> path) => new(
             path[^1].Title,
             StepsOf(path.Skip(shared)).Skip(same.Count)
                 .Select(step => new JsonObject { ["what"] = $"{ClusterMoment.ExactNameOf(step.At)} {step.Text}" }));
+    }
+
+    /// <summary>The checks, answers, nodes and actors that are not the same at two moments.</summary>
+    public static List<Difference> DifferencesOf(ClusterMoment one, ClusterMoment other)
+    {
+        var (before, after) = (FactsOf(one), FactsOf(other));
+        return
+        [
+            .. before.Keys.Union(after.Keys)
+                .Select(name => new Difference(name, before.GetValueOrDefault(name, "none"), after.GetValueOrDefault(name, "none")))
+                .Where(difference => difference.Before != difference.After),
+        ];
     }
 
     private static IEnumerable<(long At, string Text)> StepsOf(IEnumerable<ClusterMoment> moments)
@@ -49,6 +58,13 @@ public static class RunComparison
         foreach (var verdict in end.Verdicts)
         {
             facts[verdict.Name] = verdict.ToFrame().Verdict;
+        }
+
+        foreach (var (index, asked) in end.Path().Where(moment => Commands.WordsOf(moment.Command ?? "") is ["request", ..]).Index())
+        {
+            var reply = end.EndedReply(asked.Reply!.Id)!;
+            var cells = reply.Outputs.OfType<Output.Line>().SelectMany(line => line.Parts);
+            facts[$"{index + 1}. {asked.Command}"] = reply.Failure?.Message ?? string.Concat(cells.Select(cell => cell.Text));
         }
 
         facts["requests"] = end.Requests.Summary ?? "none";

@@ -30,7 +30,7 @@ export class ProjectBanner extends HTMLElement {
   /** @param {import("./project-backend.js").Status} status */
   #show({ progress, work, choices, trouble, servers, run, news, isBadNews, hasEarlier, hasOwnRunBehind }) {
     const backend = this.#backend;
-    say(this.#progress, progress && `${sentenceOf(progress)}…`);
+    say(this.#progress, progress && `${sentenceOf(progress).replace(/\.$/, "")}…`);
     say(this.#work, work && sentenceOf(work));
     this.#working.hidden = !work;
     update(this.#choices, progress ? [] : choices, () => !progress && choices.length > 0 && this.#askWhich(choices));

@@ -19,8 +19,6 @@ const HELP = [
 ];
 
 class ProjectPlayer extends Player {
-  #backend;
-
   /** @param {ProjectBackend} backend */
   constructor(backend) {
     const view = viewWithAkka(backend);
@@ -35,7 +33,7 @@ class ProjectPlayer extends Player {
     ];
     const controls = { title, button: find, tools: [notes], runTools, help: [helpButton(...HELP)], hints: [] };
     super({ name: "akka", backend, view, controls, needsColumn: () => false });
-    this.#backend = backend;
+    this.backend = backend;
 
     const requests = new RequestPanel(backend);
     view.cluster.actions.prepend(view.actorsBar?.steps ?? "");
@@ -60,7 +58,7 @@ class ProjectPlayer extends Player {
   }
 
   saveSpec() {
-    this.#backend.pause();
+    this.backend.pause();
     openSpecOf(executeInLab);
   }
 }

@@ -1,7 +1,7 @@
 // The back end of a project on the simulated machine. The lab that serves this page holds the run, so closing the page loses nothing.
 import { Listeners } from "../base/listeners.js";
 import { seconds } from "../base/words.js";
-import { ask, Refusal, signIn } from "../live/connection.js";
+import { ask, executeInLab, Refusal, signIn } from "../live/connection.js";
 import { PlayedBackend } from "../run/played-backend.js";
 
 /** @typedef {import("../run/frames.js").ProjectStatus} Status */
@@ -48,6 +48,12 @@ export class ProjectBackend extends PlayedBackend {
     await this.askProject(request).catch(error => this.notice.tell(error));
   }
 
+  /** @type {PlayedBackend["execute"]} Waiting is no move of the run, so the lab's console takes it. */
+  async *execute(call, signal) {
+    const [, time] = /^(?:pbm\s+)?time\s+wait\s+(\S+)$/.exec(call.line.trim()) ?? [];
+    yield* time ? executeInLab({ ...call, palette: "time", command: "wait", arguments: { time } }, signal) : super.execute(call, signal);
+  }
+
   /** @type {PlayedBackend["searchRecord"]} */
   async searchRecord(words, show) {
     return (await this.ask({ do: "search", words, show }, 0)).lines;
@@ -87,10 +93,14 @@ export class ProjectBackend extends PlayedBackend {
     else if (run > 0 && status.moves !== moves) this.tryTo({ do: "stay" });
   }
 
-  /** Another run has other actors and messages. */
+  /** Another run has other actors and messages. A new one plays at once, unless it has nothing to do but wait for a request. */
   async #open() {
     this.pause();
     this.actorsLook &&= {};
-    if (await this.tryTo({ do: "open", saved: { setup: { name: "akka" } } })) this.notice.tell(this.frame?.trouble);
+    if (!await this.tryTo({ do: "open", saved: { setup: { name: "akka" } } })) return;
+    const play = this.frame?.play;
+    const isUntouched = play?.at === play?.length && !play?.saved.branches?.flat().some(move => move.includes(" "));
+    this.notice.tell();
+    if (isUntouched && !this.status?.news && (this.scenario?.load || this.status?.forms.length === 0)) this.playback.play();
   }
 }

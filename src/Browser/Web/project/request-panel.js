@@ -19,6 +19,8 @@ export class RequestPanel extends HTMLElement {
   #answer = make("div", { "class": "output answer", "aria-live": "polite" });
   /** @type {Form[]} */
   #forms = [];
+  /** The moment before the last answer. */
+  #askedAt = 0;
   #backend;
 
   /** @param {import("./project-backend.js").ProjectBackend} backend */
@@ -35,7 +37,8 @@ export class RequestPanel extends HTMLElement {
         button("Stop", () => backend.commands.run("request", "stop", {}, this.#printing()))),
       this.#answer);
     backend.statuses.add(status => this.#show(status));
-    backend.frames.add(({ nodes }) => {
+    backend.frames.add(({ nodes, about, play }) => {
+      if (about || (play?.at ?? 0) < this.#askedAt) put(this.#answer); // It was of another run, or is yet to come.
       const names = nodes.map(node => node.name);
       update(this.#node, names, () => names.map(name => make("option", { selected: name === this.#form?.node && "" }, name)));
     });
@@ -71,13 +74,15 @@ export class RequestPanel extends HTMLElement {
     const { target = "", body = "", node = "", isRoute } = this.#form ?? {};
     this.#target.value = target;
     this.#body.value = body;
-    this.#node.value = node;
+    if (this.#forms.some(form => form.node !== node)) this.#node.value = node; // With several programs, only some nodes have it.
     this.#tell.hidden = Boolean(isRoute);
     put(this.#answer);
   }
 
   /** @returns {import("../run/commands.js").Options} */
   #printing() {
+    this.#askedAt = 0;
+    this.#backend.notice.tell();
     put(this.#answer);
     return { onOutput: output => output.progress || this.#answer.append(...elementsOf(output)) };
   }
@@ -91,10 +96,8 @@ export class RequestPanel extends HTMLElement {
       else stopWatching();
     });
     await backend.commands.run("request", verb, this.#values, this.#printing()).finally(stopWatching);
-    const follows = backend.frame?.akka?.program?.typedHop;
-    if (!follows) return;
-    backend.actorsLook = { follows };
-    await backend.tryTo({ do: "stay" });
+    this.#askedAt = (backend.frame?.play?.at ?? 0) - 1;
+    await backend.lookAtActors({ follows: backend.frame?.akka?.program?.typedHop });
   }
 
   async #repeat() {

@@ -22,6 +22,9 @@ internal sealed class PlayedClients(SimulatedCluster cluster, bool isOpenEnded)
     /// <summary>The faults of a storm that begins in the middle of a run. These need nothing prepared at its start.</summary>
     private const string LateFaults = "partition,crash,stop,pause,slow";
 
+    /// <summary>For a request that a person has written. The program's own time-outs should come first.</summary>
+    public static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(30);
+
     private static readonly TimeSpan WhileIdle = TimeSpan.FromMilliseconds(100);
 
     private readonly TaskCompletionSource<RunResult> _final = new();
@@ -173,7 +176,7 @@ internal sealed class PlayedClients(SimulatedCluster cluster, bool isOpenEnded)
             Assemblies = Programs[ProgramOf(node)].Assemblies,
         };
         _hasChangedByHand |= verb != HandRequest.Http || request.Kind != "GET";
-        var order = new OperationOrder(HandRequest.Workload, verb, request.Target, 0, AppWorkload.Limit) { Request = request };
+        var order = new OperationOrder(HandRequest.Workload, verb, request.Target, 0, RequestLimit) { Request = request };
         try
         {
             return await node.Ask(new NodeRequest("operations", order, order.Limit), CancellationToken.None).ConfigureAwait(false);

@@ -137,7 +137,8 @@ public sealed class PlayedCommands : IOperationHost
         var answer = await clients.Send(node, verb, RequestIn(c)).ConfigureAwait(false);
         if (answer.Outcome != Outcome.Ok)
         {
-            throw new CommandFailed(answer.IsTimeout ? $"No answer came within {Durations.Format(AppWorkload.Limit)}." : answer.Sentence);
+            var limit = Durations.Format(PlayedClients.RequestLimit);
+            throw new CommandFailed(answer.IsTimeout ? $"No answer came within {limit}." : answer.Sentence);
         }
 
         c.Line(Cell.Strong(node.Name), $" answers: {answer.Body?["reply"]}");
