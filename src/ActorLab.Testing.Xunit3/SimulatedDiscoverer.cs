@@ -52,7 +52,7 @@ internal sealed class SimulatedCase : XunitTestCase
         var traits = Traits.ToDictionary(trait => trait.Key, IReadOnlyCollection<string> (trait) => trait.Value);
         var test = new XunitTest(
             this, simulate, Explicit, SkipReason, SkipType, SkipUnless, SkipWhen, TestCaseDisplayName, testIndex: 0, traits, timeout: null,
-            [TestClass.Class, TestMethod.Method]);
+            [((XunitTestClass)TestClass).Class, ((XunitTestMethod)TestMethod).Method]); // xunit.v3 4 has moved these between interfaces
         return new([test]);
     }
 }
