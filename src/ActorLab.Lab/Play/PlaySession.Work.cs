@@ -23,7 +23,8 @@ internal sealed partial class PlaySession
             }
             else
             {
-                ShowNews($"No bug was found. {search.Summary}");
+                var doubt = open.Project.IsDrafted ? " Wrong answers can pass until you add checks of your data to its description." : "";
+                ShowNews($"No bug was found. {search.Summary}{doubt}");
             }
         });
     }
