@@ -65,7 +65,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         run.Hosts.MayLosePower = storm.LosesPower();
         var stageTimes = run.Job.Report?.StageTimes;
         var isInspected = stageTimes is not null || Pilot is not null;
-        var cluster = _cluster = new SimulatedCluster(run.Hosts, run.Recording) { IsInspected = isInspected };
+        var cluster = _cluster = new SimulatedCluster(run.Hosts, run.Recording) { IsInspected = isInspected, MayRunToEnd = true };
         var nodes = new SimulatedRunNodes(cluster);
         Pilot?.Take(cluster, nodes, IsOpenEnded);
         nodes.Began += () =>

@@ -111,7 +111,7 @@ internal sealed partial class SimulatedCluster
             _ => $"{node.Name} {how}",
         });
         HasProgramEnded = Application is { HasCluster: false, Description: null } && code == 0 && !node.IsOrdered
-            && node.ServiceFailure is null && Nodes.All(other => other.Process.IsDead);
+            && (MayRunToEnd || !_isUp) && node.ServiceFailure is null && Nodes.All(other => other.Process.IsDead);
         if (HasProgramEnded)
         {
             _world.End(new CannotSimulate($"{Application.Name} has run to its end, so no fault can meet it.{StartAdvice.General}"));

@@ -63,6 +63,9 @@ internal sealed partial class SimulatedCluster
     /// <inheritdoc cref="AgentChannel.FaultOfWrite"/>
     public Func<string[], string?>? FaultOfWrite { get; set; }
 
+    /// <summary>False while the lab tries routes, where an exit is the effect of a request.</summary>
+    public bool MayRunToEnd { get; init; }
+
     /// <summary>Whether it is a program without a cluster or a description, and that has run to its end.</summary>
     public bool HasProgramEnded { get; private set; }
 
