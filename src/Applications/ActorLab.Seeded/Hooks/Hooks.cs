@@ -15,7 +15,7 @@ public static class Hooks
         typeof(HashHooks), typeof(ListenerHooks), typeof(FileHooks), typeof(SocketHooks), typeof(AsyncSocketHooks), typeof(NameHooks),
         typeof(EscapeHooks), typeof(StaticFieldHooks), typeof(LoadingHooks), typeof(MutexHooks), typeof(RegisteredWaitHooks),
         typeof(UsageHooks), typeof(DatagramHooks), typeof(SharedCacheHooks), typeof(DisguiseHooks), typeof(StackTraceHooks),
-        typeof(RequestHooks), typeof(WindowsFileHooks),
+        typeof(RequestHooks), typeof(WindowsFileHooks), typeof(ImmutableOrderHooks),
     ];
 
     /// <summary>The hooks for Unix or for Windows, each with the method that it replaces.</summary>

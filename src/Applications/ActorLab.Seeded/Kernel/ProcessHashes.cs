@@ -31,14 +31,14 @@ internal static class ProcessHashes
         return comparer.GetType().Assembly == typeof(object).Assembly ? SaltIfRandomized(hash, value) : hash;
     }
 
-    private static int SaltIfRandomized<T>(int hash, T value) => IsRandomized(value) ? Salt(hash) : hash;
-
     /// <summary>A value tuple combines its items with <see cref="HashCode"/>. A tuple that is a class does not.</summary>
-    private static bool IsRandomized<T>(T value) => value switch
+    public static bool IsRandomized<T>(T value) => value switch
     {
         string or Uri => true,
         ITuple tuple when value is ValueType && tuple.Length > 1 => true,
         ITuple tuple => Enumerable.Range(0, tuple.Length).Any(item => IsRandomized(tuple[item])),
         _ => false,
     };
+
+    private static int SaltIfRandomized<T>(int hash, T value) => IsRandomized(value) ? Salt(hash) : hash;
 }
