@@ -123,9 +123,28 @@ public sealed class VerdictSpecs : IDisposable
     [Trait("Tier", "Weekly")]
     [InlineData("SYNC", 0)]
     [InlineData("OTHER", 1)]
-    public async Task A_loss_of_power_spares_a_file_only_if_it_was_synced_through_DllImport(string variable, int exit) => await _here.Lab(
-        exit, "simulate", "--app", $"{App}#NativeSync", $"--env={variable}=yes", "--faults=power.loss=5s", "--time=20s", "--runs=5",
-        "--shrink-time=0");
+    public async Task A_loss_of_power_spares_a_file_only_if_it_was_synced_through_DllImport(string variable, int exit) =>
+        await LosePower(exit, "NativeSync", $"--env={variable}=yes");
+
+    [Theory]
+    [Trait("Tier", "Weekly")]
+    [InlineData("wal", "full", 0)]
+    [InlineData("delete", "full", 0)]
+    [InlineData("truncate", "full", 0)]
+    [InlineData("wal", "normal", 1)]
+    [InlineData("delete", "off", 1)]
+    public async Task A_loss_of_power_takes_the_commits_that_SQLite_has_not_synced(string journal, string synchronous, int exit) =>
+        await LosePower(exit, "SqliteSet", $"--env=PRAGMAS=pragma journal_mode={journal}; pragma synchronous={synchronous}");
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task A_database_with_a_write_ahead_log_is_whole_after_it_has_lost_commits() =>
+        await LosePower(0, "WholeDatabase", "--env=PRAGMAS=pragma journal_mode=wal; pragma synchronous=1; pragma wal_autocheckpoint=50");
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task A_loss_of_power_under_a_very_large_file_leaves_the_run_undecided() =>
+        Assert.Contains("loses power while it writes large.log", await LosePower(3, "LargeFile"), StringComparison.Ordinal);
 
     /// <summary>The cache of linq2db is swept every five minutes, and outlives a run.</summary>
     [Fact]
@@ -135,12 +154,16 @@ public sealed class VerdictSpecs : IDisposable
 
     public void Dispose() => _here.Dispose();
 
+    private Task<string> LosePower(int exit, string description, params string[] more) => _here.Lab(exit, [
+        "simulate", "--app", $"{App}#{description}", "--faults=power.loss=5s", "--time=20s", "--runs=5", "--shrink-time=0", .. more]);
+
     private async Task RequireOwnHashes(string command, params string[] more)
     {
         var run = await Run(1, command, "Hashes", ["--faults=none", "--time=2s", "--rate=5", .. more]);
         Assert.EndsWith(
-            "unsteady [] different [string ordinal span comparer generic combine tuple record anonymous]", (string)run["sentence"]!,
-            StringComparison.Ordinal);
+            "unsteady [] different [string ordinal span comparer generic combine tuple record anonymous"
+                + " set ignoring-case keys builder tuples]",
+            (string)run["sentence"]!, StringComparison.Ordinal);
     }
 
     private async Task<JsonNode> Run(int exit, string command, string description, params string[] more) => Workplace.RunsIn(

@@ -21,13 +21,26 @@ internal sealed partial class SimulatedRunNodes
         }
         else if (_cluster[fault.Node] is { Process.IsDead: false } node)
         {
-            if (fault.Trouble == HostTrouble.LosesPower && node.Process.Disk!.Unsynced?.LosePower(ref _diskDice) is { Count: > 0 } files)
+            if (fault.Trouble == HostTrouble.LosesPower && node.Process.Disk!.Unsynced is { } unsynced)
             {
-                _cluster.Recording.Note(node.Name, TraceKind.Note, $"{node.Name} loses what it had not synced of {NamesOf(files)}");
+                LoseUnsyncedData(node.Name, unsynced);
             }
 
             _cluster.Network.HostNamed(node.Name).Vanish();
             node.Kill();
+        }
+    }
+
+    private void LoseUnsyncedData(string node, UnsyncedFiles unsynced)
+    {
+        if (unsynced.FindTooLarge() is { } large)
+        {
+            World.Current.End(new Escaped($"{node} loses power while it writes {SafeText.Shorten(large, 80)}, and the lab cannot undo "
+                + $"writes to a file above {UnsyncedFiles.MaxFileMegabytes} MB: use a smaller one, or name --faults without power.loss."));
+        }
+        else if (unsynced.LosePower(ref _diskDice) is { Count: > 0 } files)
+        {
+            _cluster.Recording.Note(node, TraceKind.Note, $"{node} loses what it had not synced of {NamesOf(files)}");
         }
     }
 

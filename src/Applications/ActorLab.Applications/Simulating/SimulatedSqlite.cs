@@ -12,8 +12,8 @@ internal static unsafe class SimulatedSqlite
 {
     private const int CannotOpen = 14;
 
-    /// <summary>The words of <c>sqlite3_vfs</c> on a 64-bit system, and the place of <c>xFullPathname</c> among them.</summary>
-    private const int Words = 21, FullPathWord = 8;
+    /// <summary>The words of <c>sqlite3_vfs</c> on a 64-bit system, and the places of three of its methods.</summary>
+    private const int Words = 21, OpenWord = 5, DeleteWord = 6, FullPathWord = 8;
 
     private static readonly Dictionary<string, nint> FileSystems = [];
 
@@ -54,10 +54,13 @@ internal static unsafe class SimulatedSqlite
         // Statements first, because a connection stays open while it has any.
         process.ReleaseAtEnd(() =>
         {
+            SqliteWrites.AreRefused = true;
             foreach (var handle in Enumerable.Reverse(handles))
             {
                 Close(handle);
             }
+
+            SqliteWrites.AreRefused = false;
         });
         if (_original is not null)
         {
@@ -86,6 +89,8 @@ internal static unsafe class SimulatedSqlite
             new Span<nint>(_original, Words).CopyTo(new Span<nint>(copy, Words));
             copy[nameWord] = Marshal.StringToCoTaskMemUTF8($"host {host}");
             copy[FullPathWord] = (nint)(delegate* unmanaged<nint, byte*, int, byte*, int>)&FullPath;
+            copy[OpenWord] = (nint)(delegate* unmanaged<nint, nint, nint**, int, int*, int>)&Open;
+            copy[DeleteWord] = (nint)(delegate* unmanaged<nint, nint, int, int>)&Delete;
             system = FileSystems[host] = (nint)copy;
         }
 
@@ -102,6 +107,26 @@ internal static unsafe class SimulatedSqlite
     }
 
     [UnmanagedCallersOnly]
+    private static int Open(nint system, nint name, nint** file, int flags, int* grantedFlags)
+    {
+        var open = (delegate* unmanaged<nint, nint, nint**, int, int*, int>)_original[OpenWord];
+        var result = open(system, name, file, flags, grantedFlags);
+        if (result == 0)
+        {
+            SqliteWrites.Opened(file, Marshal.PtrToStringUTF8(name));
+        }
+
+        return result;
+    }
+
+    [UnmanagedCallersOnly]
+    private static int Delete(nint system, nint name, int syncsFolder)
+    {
+        SqliteWrites.Deleting(Marshal.PtrToStringUTF8(name)!);
+        return ((delegate* unmanaged<nint, nint, int, int>)_original[DeleteWord])(system, name, syncsFolder);
+    }
+
+    [UnmanagedCallersOnly]
     private static int FullPath(nint system, byte* name, int size, byte* result)
     {
         try
@@ -112,7 +137,6 @@ internal static unsafe class SimulatedSqlite
                 // What the user's last run has left in a write-ahead log belongs to the database.
                 ProcessFiles.ForWriting($"{path}-wal");
                 path = ProcessFiles.ForWriting(Path.GetFullPath(path));
-                World.Current.Process.Disk?.Unsynced?.Ignore(path);
                 if (OperatingSystem.IsWindows())
                 {
                     path = WindowsPaths.WithPrefix(path); // the path of a copy is much longer than the program's

@@ -9,7 +9,7 @@ internal static class PowerLossOutcomes
     public const int PageBytes = 4096;
 
     /// <summary>Low, because a file that has lost nothing tests no more than a kill does.</summary>
-    private const double ChanceOfNoLoss = 0.125;
+    public const double ChanceOfNoLoss = 0.125;
 
     /// <param name="synced">The contents at the last sync.</param>
     /// <param name="written">The contents now.</param>

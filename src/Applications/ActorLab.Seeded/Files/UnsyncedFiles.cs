@@ -4,13 +4,12 @@ using Microsoft.Win32.SafeHandles;
 namespace ActorLab.Seeded;
 
 /// <summary>
-/// Remembers the last sync of each file that one host writes, for <see cref="PowerLossOutcomes"/>. Names need no sync,
+/// Remembers the last sync of each file that one host writes, for a loss of power. Names need no sync,
 /// because .NET has no call that syncs a folder. So a file that is renamed before it is synced keeps its new name, and may lose its data.
 /// </summary>
 public sealed class UnsyncedFiles : IDisposable
 {
-    /// <summary>A larger file counts as synced.</summary>
-    private const long MaxFileBytes = 64 << 20;
+    public const int MaxFileMegabytes = 64;
 
     /// <summary>Linux writes data back by itself when it is this old.</summary>
     private static readonly TimeSpan WriteBackEvery = TimeSpan.FromSeconds(30);
@@ -41,14 +40,12 @@ public sealed class UnsyncedFiles : IDisposable
 
         if (!_byInode.TryGetValue(inode, out var file))
         {
-            // A handle of its own follows the file through renames. .NET's way to open one would run into the program's lock.
-            var descriptor = LibC.open(path, LibC.ReadWrite | LibC.CloseOnExec);
-            if (descriptor < 0)
+            if (OpenAgain(path) is not { } own)
             {
                 return;
             }
 
-            file = _byInode[inode] = new WrittenFile(new SafeFileHandle(descriptor, ownsHandle: true));
+            file = _byInode[inode] = new CopiedFile(own);
             file.Sync();
         }
 
@@ -69,9 +66,9 @@ public sealed class UnsyncedFiles : IDisposable
     public void Truncated(SafeHandle handle, long length)
     {
         using var outside = new HookSwitch.Off();
-        if (LibC.InodeOfFile(PathOf(handle)) is { } inode)
+        if (LibC.InodeOfFile(PathOf(handle)) is { } inode && _byInode.GetValueOrDefault(inode) is CopiedFile file)
         {
-            _byInode.GetValueOrDefault(inode)?.Truncated(length);
+            file.Truncated(length);
         }
     }
 
@@ -85,14 +82,45 @@ public sealed class UnsyncedFiles : IDisposable
         }
     }
 
-    /// <summary>Leaves a file to a native library, whose syncs no hook sees.</summary>
-    public void Ignore(string realPath)
+    /// <summary>Call it before a native library writes or cuts off these bytes of a file.</summary>
+    public void Overwriting(string realPath, long offset, long length)
+    {
+        using var outside = new HookSwitch.Off();
+        if (LibC.InodeOfFile(realPath) is not { } inode)
+        {
+            return;
+        }
+
+        if (_byInode.GetValueOrDefault(inode) is not LoggedFile file)
+        {
+            Synced(realPath);
+            if (OpenAgain(realPath) is not { } own)
+            {
+                return;
+            }
+
+            _byInode[inode] = file = new LoggedFile(own);
+        }
+
+        file.Overwriting(offset, length);
+    }
+
+    /// <summary>Call it when a native library syncs or deletes a file.</summary>
+    public void Synced(string realPath)
     {
         using var outside = new HookSwitch.Off();
         if (LibC.InodeOfFile(realPath) is { } inode && _byInode.Remove(inode, out var file))
         {
             file.Handle.Dispose();
         }
+    }
+
+    /// <returns>The name of a file that is being written, and is too large for <see cref="LosePower"/>; null if there is none.</returns>
+    public string? FindTooLarge()
+    {
+        using var outside = new HookSwitch.Off();
+        var large = _byInode.Values.Where(file => file is CopiedFile { IsTooLarge: true, MayBeUnsynced: true });
+        return large.Select(file => NameOf(file.Handle)).Min(StringComparer.Ordinal);
     }
 
     public void SyncAll()
@@ -128,6 +156,10 @@ public sealed class UnsyncedFiles : IDisposable
 
     private static string PathOf(SafeHandle handle) => $"/proc/self/fd/{handle.DangerousGetHandle()}";
 
+    /// <summary>A handle of its own follows a file through renames. .NET's way to open one would run into the program's lock.</summary>
+    private static SafeFileHandle? OpenAgain(string path) =>
+        LibC.open(path, LibC.ReadWrite | LibC.CloseOnExec) is >= 0 and var descriptor ? new(descriptor, ownsHandle: true) : null;
+
     /// <returns>Null if that name has been deleted.</returns>
     private static string? NameOf(SafeHandle handle) =>
         new FileInfo(PathOf(handle)).LinkTarget is { } path && File.Exists(path) ? Path.GetFileName(path) : null;
@@ -145,64 +177,6 @@ public sealed class UnsyncedFiles : IDisposable
         {
             _byInode.Remove(inode);
             file.Handle.Dispose();
-        }
-    }
-
-    private sealed class WrittenFile(SafeFileHandle handle)
-    {
-        /// <summary>Null if the file was too large.</summary>
-        private byte[]? _synced;
-        private long _minLength;
-
-        public SafeFileHandle Handle => handle;
-
-        public List<(SafeHandle Handle, bool WritesThrough)> Writers { get; } = [];
-
-        public void Sync()
-        {
-            _synced = Contents();
-            _minLength = _synced?.Length ?? 0;
-            Writers.RemoveAll(writer => writer.Handle.IsClosed);
-        }
-
-        public void Truncated(long length) => _minLength = Math.Min(_minLength, length);
-
-        /// <returns>What has become of the file; null if it has lost nothing.</returns>
-        public string? Revert(ref Dice dice)
-        {
-            var isSynced = Writers.Exists(writer => writer is { WritesThrough: true, Handle.IsClosed: false });
-            if (isSynced || _synced is null || Contents() is not { } written)
-            {
-                return null;
-            }
-
-            var left = PowerLossOutcomes.Draw(_synced, written, (int)Math.Min(_minLength, written.Length), ref dice);
-            if (left.AsSpan().SequenceEqual(written))
-            {
-                return null;
-            }
-
-            RandomAccess.SetLength(handle, left.Length);
-            RandomAccess.Write(handle, left, fileOffset: 0);
-            return left switch
-            {
-                [] => "now empty",
-                _ when left.AsSpan().SequenceEqual(_synced) => "as last synced",
-                _ when written.AsSpan().StartsWith(left) => "cut short",
-                _ => "partly old",
-            };
-        }
-
-        private byte[]? Contents()
-        {
-            var length = RandomAccess.GetLength(handle);
-            if (length > MaxFileBytes)
-            {
-                return null;
-            }
-
-            var contents = new byte[length];
-            return RandomAccess.Read(handle, contents, fileOffset: 0) == length ? contents : null;
         }
     }
 }
