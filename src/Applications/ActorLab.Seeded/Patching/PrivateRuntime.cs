@@ -14,7 +14,8 @@ public static class PrivateRuntime
     /// <summary>Optimised code of the other patched libraries would drop the frames by which a sentence names a call.</summary>
     private static readonly string[] Precompiled =
     [
-        RuntimeMember.CoreLibrary, "System.Private.Uri", "System.Text.Json", "System.Text.RegularExpressions", "System.Collections.Immutable",
+        RuntimeMember.CoreLibrary, "System.Private.Uri", "System.Text.Json", "System.Text.RegularExpressions",
+        "System.Collections.Immutable",
     ];
 
     private static readonly string Program = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
