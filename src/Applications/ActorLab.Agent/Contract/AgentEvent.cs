@@ -76,6 +76,9 @@ public enum AgentEventKind
 
     /// <summary>The lab has replaced several seed nodes, of which the first was the program's own address. That is the subject.</summary>
     FirstSeed,
+
+    /// <summary>A supervisor has logged an actor's exception. The subject is its type, and the text its message.</summary>
+    ActorFailed,
 }
 
 /// <summary>The ways in which a program reaches outside the lab.</summary>

@@ -42,6 +42,9 @@ public sealed class AgentReports(int nodes, Func<string, string> nameOf)
 
     public event Action<LogLine>? Logged;
 
+    /// <inheritdoc cref="AgentEventKind.ActorFailed"/>
+    public event Action<AgentEvent>? ActorFailed;
+
     public NodeJudges Judges { get; } = new();
 
     /// <summary>What was written to journals, each with the place of a node that wrote it.</summary>
@@ -139,6 +142,9 @@ public sealed class AgentReports(int nodes, Func<string, string> nameOf)
                     break;
                 case AgentEventKind.Started when told.Subject.StartsWith(Reported.Singleton, StringComparison.Ordinal):
                     Happened?.Invoke(Moment.SingletonStart, node);
+                    break;
+                case AgentEventKind.ActorFailed:
+                    ActorFailed?.Invoke(told);
                     break;
                 case AgentEventKind.Log:
                     Log(node, told);

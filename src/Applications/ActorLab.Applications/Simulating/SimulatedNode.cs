@@ -210,5 +210,8 @@ internal sealed class SimulatedNode
     };
 
     private static Act RootOf(OperationOrder order) =>
-        new(ActKind.Operation, $"{order.F} {order.Key} {(order.Value == 0 ? "" : order.Value)}".Replace("  ", " ").TrimEnd());
+        new(ActKind.Operation, $"{order.F} {order.Key} {(order.Value == 0 ? "" : order.Value)}".Replace("  ", " ").TrimEnd())
+        {
+            Sent = order,
+        };
 }

@@ -40,7 +40,7 @@ internal sealed partial class SurveyRun(SurveyJob job)
     {
         _cluster = new SimulatedCluster(hosts, recording);
         _cluster.Starting += node => node.Process.Print += NoteException;
-        _cluster.Reports.Logged += NoteFailedActor;
+        _cluster.Reports.ActorFailed += NoteFailedActor;
         await _cluster.Start().ConfigureAwait(false);
         await Task.Delay(Settling).ConfigureAwait(false);
         _cluster.Reports.Judges.IsDisturbed = true; // an actor may well fail at each guess
@@ -121,18 +121,11 @@ internal sealed partial class SurveyRun(SurveyJob job)
     [GeneratedRegex(@"\b\w*Exception( \(0x\w+\))?: .*")]
     private static partial Regex Thrown();
 
-    /// <summary>How the agent relays the line that a supervisor logs.</summary>
-    [GeneratedRegex(@"^(?<message>.*)(?s:.*) \((?<type>\w*Exception)(`\d)? in ")]
-    private static partial Regex FailedActor();
-
-    private void NoteFailedActor(LogLine line)
+    private void NoteFailedActor(AgentEvent failure)
     {
-        if (FailedActor().Match(line.Text) is { Success: true } failed)
-        {
-            var exception = Secrets.Shorten(failed.Result("${type}: ${message}").TrimEnd('.'), 160);
-            _ofActor ??= exception;
-            _printed ??= exception;
-        }
+        var exception = Secrets.Shorten($"{failure.Subject}: {failure.Text.Split('\n')[0]}".TrimEnd('.'), 160);
+        _ofActor ??= exception;
+        _printed ??= exception;
     }
 
     private void NoteException(string line)

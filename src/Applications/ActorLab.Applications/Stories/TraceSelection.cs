@@ -1,4 +1,5 @@
 using ActorLab.Agent;
+using ActorLab.Checking;
 using ActorLab.Core;
 using ActorLab.Inspection;
 using ActorLab.Seeded;
@@ -71,10 +72,15 @@ internal sealed class TraceSelection
     /// <returns>Null if no operation has led to the hop, and for the id 0.</returns>
     public Act? OperationOf(int hop) => _log.MessageOf(Record.IdInRunOf(hop))?.Operation;
 
-    /// <summary>Whether both begin with the same function and key. The history spells some values in its own way.</summary>
-    private static bool IsOf(Act root, string call) =>
-        call.Split(' ') is var words && root.Text.Split(' ') is var own && words[0] == own[0]
-        && (words.Length == 1 || own.Contains(words[1]) || words[0] is "transfer" or "check");
+    /// <summary>Whether it was sent for this command of the history. The key of a transfer or a check is its workload.</summary>
+    private static bool IsOf(Act root, object command) => root.Sent is OperationOrder order && command switch
+    {
+        PlainCall { Key: null } call => call.F == order.F && order.Value.Equals(call.Value ?? 0L),
+        PlainCall call => call.F == order.F && (call.Key == order.Key || call.Key == order.Workload),
+        ObjectCommand.Write write => order.F == "write" && write.Key == order.Key,
+        ObjectCommand read => order.F == "read" && read.Key == order.Key,
+        _ => false,
+    };
 
     private long TimeOf(Act act) => (act.At.Ticks / TimeSpan.TicksPerMicrosecond) - _began;
 
@@ -84,9 +90,9 @@ internal sealed class TraceSelection
         var operations = during.Select(item => item.Act).OfType<Act>().Where(act => act.Kind == ActKind.Operation).ToList();
         foreach (var operation in culprits)
         {
-            var call = Culprits.CallOf(operation);
             var root = operations
-                .Where(act => !roots.Contains(act) && IsOf(act, call) && Math.Abs(TimeOf(act) - operation.InvokedAt) < SameMomentMicros)
+                .Where(act => !roots.Contains(act) && IsOf(act, operation.Command))
+                .Where(act => Math.Abs(TimeOf(act) - operation.InvokedAt) < SameMomentMicros)
                 .OrderBy(act => Twins.PlaceOf(act.Node) != operation.Client.Node.Name)
                 .ThenBy(act => Math.Abs(TimeOf(act) - operation.InvokedAt)).FirstOrDefault();
             if (root is not null)

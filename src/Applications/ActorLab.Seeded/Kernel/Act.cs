@@ -103,6 +103,9 @@ public sealed class Act(ActKind kind, string text, Act? cause = null)
     /// <summary>Of a message between nodes: equal for those whose order Akka keeps.</summary>
     public string? Lane { get; init; }
 
+    /// <summary>Of an operation: what its client has sent.</summary>
+    public object? Sent { get; init; }
+
     /// <summary>Of an operation: the first hop of the program's that it has led to; 0 while there is none.</summary>
     public int FirstHop { get; set; }
 

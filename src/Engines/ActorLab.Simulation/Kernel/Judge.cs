@@ -138,9 +138,9 @@ internal sealed class Judge
 
     /// <summary>The first promise that was not kept when the time was up; null where all were.</summary>
     /// <param name="timeouts">Of the timers that are still armed.</param>
-    public (string Property, string Reason)? AtTheEnd(IEnumerable<TimeSpan> timeouts)
+    public (Property Property, string How)? AtTheEnd(IEnumerable<TimeSpan> timeouts)
     {
-        (string, string)? first = null;
+        (Property, string)? first = null;
         for (var i = 0; i < _promises.Length; i++)
         {
             _held[i] |= _promises[i] is not null;
@@ -157,7 +157,7 @@ internal sealed class Judge
             else
             {
                 _broken[i] = true;
-                first ??= (_properties[i].Name, $"{_properties[i].Claim} {reason}");
+                first ??= (_properties[i], reason);
             }
         }
 

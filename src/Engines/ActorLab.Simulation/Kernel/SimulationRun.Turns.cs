@@ -226,9 +226,10 @@ public sealed partial class SimulationRun
         {
             Break(property, fault.Reason, _recorder.Count - 1, null, at: Microseconds.FromMicros(fault.At));
         }
-        else if (_judge.AtTheEnd(ArmedTimers().Select(armed => armed.Timer.Timer!.Latest)) is { } broken)
+        else if (_judge.AtTheEnd(ArmedTimers().Select(armed => armed.Timer.Timer!.Latest)) is var (promise, how))
         {
-            Break(broken.Property, broken.Reason, _recorder.Count - 1, null);
+            Break(promise.Name, $"{promise.Claim} {how}", _recorder.Count - 1, null);
+            _violation = _violation! with { Detail = how };
         }
     }
 

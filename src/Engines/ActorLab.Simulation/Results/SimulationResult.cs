@@ -45,6 +45,9 @@ public sealed record Verdict(string Property, VerdictKind Kind)
 public sealed record Violation(
     string Property, string Reason, TimeSpan At, long TraceIndex, Address? Where, Exception? Error = null)
 {
+    /// <summary>Of a temporal property: the part of the reason that follows the claim. Otherwise null.</summary>
+    public string? Detail { get; init; }
+
     /// <summary>Names the premise of the property that the run made false; null if all are true.</summary>
     internal string? Headline { get; init; }
 

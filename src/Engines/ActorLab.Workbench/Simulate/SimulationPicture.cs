@@ -60,9 +60,9 @@ public static class SimulationPicture
     {
         var property = run.Properties.FirstOrDefault(property => property.Name == violation.Property);
         var claim = property?.Claim ?? "No turn fails, and no history contradicts itself.";
-        var reason = violation.Reason == claim ? $"It does not hold from {violation.At.TotalSeconds:0.000000} s on."
-            : violation.Reason.StartsWith($"{claim} ", StringComparison.Ordinal) ? violation.Reason[(claim.Length + 1)..]
-            : violation.Reason;
+        var reason = violation.Reason == claim
+            ? $"It does not hold from {violation.At.TotalSeconds:0.000000} s on."
+            : violation.Detail ?? violation.Reason;
         return new PictureViolation(violation.Property, claim, reason, EventOf(run, violation))
         {
             Facts = property is null || run.Broken is not { } world

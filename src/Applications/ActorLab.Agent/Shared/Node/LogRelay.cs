@@ -28,7 +28,13 @@ internal sealed class LogRelay
         {
             var level = line switch { Error => "error", Warning => "warn", Info => "info", _ => "debug" };
             var text = NodeHistory.TextOf(line);
-            var cause = line.Cause?.Message == text ? $"{line.Cause.GetType().Name} in {line.LogSource}" : line.Cause?.Message;
+            var cause = line.Cause?.Message;
+            if (line.Cause is { } failure && cause == text)
+            {
+                cause = $"{failure.GetType().Name} in {line.LogSource}";
+                AgentEvent.Tell(AgentEventKind.ActorFailed, failure.GetType().Name.Split('`')[0], text);
+            }
+
             AgentEvent.Tell(AgentEventKind.Log, level, cause is null ? text : $"{text} ({cause})");
         }
     }
