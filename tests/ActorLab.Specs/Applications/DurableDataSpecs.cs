@@ -44,6 +44,15 @@ public sealed class DurableDataSpecs : IDisposable
         StringComparison.Ordinal);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task Writes_fail_once_the_map_is_full() => Assert.Contains(
+        "StoreFailure",
+        await Lab(3, [
+            "simulate", "--app", $"{Apps.Stores}#OneDisk", "--faults=none", "--time=30s", "--rate=10", .. Quick,
+            "--settings=akka.cluster.distributed-data.durable.lmdb.map-size=200B"]),
+        StringComparison.Ordinal);
+
+    [Fact]
     public async Task An_account_of_the_bank_is_running_again_in_the_next_lab()
     {
         string[] bank = ["--run=akka", "--nodes=1", "--settings", Remember];

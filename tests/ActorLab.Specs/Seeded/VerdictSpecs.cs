@@ -100,14 +100,30 @@ public sealed class VerdictSpecs : IDisposable
         Assert.EndsWith("A payment is booked.", (string)run["sentence"]!, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Theory]
     [Trait("Tier", "Weekly")]
-    public async Task A_final_check_names_a_timer_beyond_its_limit_and_a_longer_recovery_waits_for_it()
+    [InlineData("simulate", "far", 1, "A payment is booked")]
+    [InlineData("simulate", "long-saga", 1, "A payment is booked")]
+    [InlineData("simulate", "heartbeat", 0, "It held on 1 node")]
+    [InlineData("simulate", "stored-heartbeat", 0, "It held on 1 node")]
+    [InlineData("simulate", "tomorrow", 3, "before a timer of Till")]
+    [InlineData("test", "far", 3, "before a timer of Till")]
+    public async Task A_final_check_decides_only_when_nothing_but_heartbeats_is_left(string command, string timer, int exit, string words)
     {
-        string[] options = ["--env=TIMER=far", "--faults=none", "--time=2s", "--rate=3"];
-        Assert.Matches(@"\d+ s before a timer of Till\.", $"{await Run(0, "simulate", "LateTimer", options)}");
-        await Run(1, "simulate", "LateTimer", [.. options, "--recovery=200s"]);
+        var run = await Run(exit, command, "LateTimer", $"--env=TIMER={timer}", "--faults=none", "--time=2s", "--rate=3", "--recovery=10s");
+        Assert.Contains(words, $"{run}", StringComparison.Ordinal);
     }
+
+    [Theory]
+    [Trait("Tier", "Weekly")]
+    [InlineData("Azure.Journal.AzureTableStorageJournal", 60_000, 0)]
+    [InlineData("Azure.Journal.AzureTableStorageJournal", 70_000, 1)]
+    [InlineData("MongoDb.Journal.MongoDbJournal", 70_000, 0)]
+    [InlineData("MongoDb.Journal.MongoDbJournal", 17_000_000, 1)]
+    public async Task A_replaced_journal_rejects_an_event_that_the_real_one_has_no_room_for(string journal, int bytes, int exit) =>
+        await Run(
+            exit, "simulate", "LargeEvent", $"--env=BYTES={bytes}", "--faults=none", "--time=2s", "--rate=2",
+            "--settings=akka.persistence.journal.plugin=own", $"--settings=own.class=\"Akka.Persistence.{journal}, Absent\"");
 
     [Fact]
     public async Task A_final_check_that_fails_only_briefly_holds() =>

@@ -107,6 +107,13 @@ public static class AppJudges
             return new(claim, Basis.Clients, VerdictKind.Undecided, AgentJson.Read<NoEvidence>($"{last[0].Reply}").Why);
         }
 
+        // The work that is left may break the claim, or repair it.
+        if (all.Unfinished is { } unfinished)
+        {
+            var soFar = last.Find(one => one.Reply is string) is { } early ? $" Then, on {early.Client.Node}: {early.Reply}" : "";
+            return new(claim, Basis.Clients, VerdictKind.Undecided, unfinished + soFar);
+        }
+
         var hasOperations = all.Application.Workloads.Any(one => one.Kind == WorkloadKind.Operation);
         return last.Find(one => one.Reply is string) is { } wrong
                 ? new(claim, Basis.Clients, VerdictKind.Violated, $"On {wrong.Client.Node}: {wrong.Reply}")
@@ -120,7 +127,7 @@ public static class AppJudges
                 ? new(claim, Basis.Clients, VerdictKind.Undecided, "No operation was acknowledged, so there was nothing to check.")
             : new(claim, Basis.Clients, VerdictKind.Holds,
                 $"It held on {Counted.Of(last.Count, "node")}, "
-                    + $"over {Counted.Of(all.OwnAcknowledged, "acknowledged operation")} of your own. {all.Unfinished}".TrimEnd());
+                    + $"over {Counted.Of(all.OwnAcknowledged, "acknowledged operation")} of your own.");
     }
 
     /// <summary>If this holds, the <see cref="WriteProbe"/> goes on to require an answer to each of them after the healing.</summary>

@@ -36,6 +36,9 @@ public sealed class AppWorkload(Application application) : IWorkload
     /// </summary>
     public Seq<ScheduledOperation>? Script { get; init; }
 
+    /// <summary>Whether it runs on the simulated machine.</summary>
+    public bool IsSimulated { get; init; }
+
     /// <summary>A key for which this is true is only read: see <see cref="AppWatch.IsInDoubt"/>.</summary>
     public Func<string, bool> IsInDoubt { get; set; } = _ => false;
 
@@ -110,7 +113,7 @@ public sealed class AppWorkload(Application application) : IWorkload
     {
         if (application.Workloads.Any(one => one.Kind == WorkloadKind.Check))
         {
-            Unfinished = await WorkInFlight.AwaitEnd(nodes, this, recoversWithin, cancellationToken).ConfigureAwait(false);
+            Unfinished = await new WorkInFlight(IsSimulated, recoversWithin).AwaitEnd(nodes, this, cancellationToken).ConfigureAwait(false);
         }
     }
 

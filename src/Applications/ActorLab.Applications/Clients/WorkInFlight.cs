@@ -7,55 +7,103 @@ namespace ActorLab.Applications;
 /// <summary>
 /// Waits for the work that goes on after the last answer, such as a saga or a retry. A check that ran earlier could see half of it, or
 /// miss what it does wrong. A program is at work while it writes to a journal, or has a single timer set. A timer that recurs never
-/// ends, so it gets to fire once after all other work.
+/// ends, so it gets to fire once after all other work. If anything but such heartbeats is left at the limit, the check cannot decide.
 /// </summary>
-internal static class WorkInFlight
+/// <param name="isSimulated">Virtual time is cheap, so the lab waits longer.</param>
+/// <param name="recoversWithin">No limit is shorter than this.</param>
+internal sealed class WorkInFlight(bool isSimulated, TimeSpan recoversWithin)
 {
+    /// <summary>A single timer is steady once it has been set again for this many times its longest delay. A back-off never is.</summary>
+    private const int MinBeats = 3;
+
+    private const string Remedy = "With a longer --recovery, the lab waits longer.";
+
     /// <summary>Twice the interval at which Akka redelivers a message by default.</summary>
     private static readonly TimeSpan QuietFor = TimeSpan.FromSeconds(10);
 
-    /// <summary>A program may work by itself for ever. The lab waits this long, or for the time to recover if that is longer.</summary>
-    private static readonly TimeSpan MinLimit = TimeSpan.FromMinutes(2);
-
+    private static readonly TimeSpan RealLimit = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan SimulatedHeartbeatLimit = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan SimulatedLimit = TimeSpan.FromHours(1);
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(1);
 
-    /// <returns>A sentence on the work that the lab did not wait for; null if all has ended.</returns>
-    public static async Task<string?> AwaitEnd(
-        IRunNodes nodes, IWorkload workload, TimeSpan recoversWithin, CancellationToken cancellationToken)
+    /// <summary>By their owner. A saga has none set while it writes, so they count for a while after they were last seen.</summary>
+    private readonly Dictionary<string, SingleTimers> _singles = [];
+    private TimeSpan _writtenAt;
+
+    /// <summary>Of all waiting.</summary>
+    private TimeSpan Limit => AtLeastRecovery(isSimulated ? SimulatedLimit : RealLimit);
+
+    /// <summary>Of the waiting for work that looks like a heartbeat, but may be a saga with equal steps.</summary>
+    private TimeSpan HeartbeatLimit => AtLeastRecovery(isSimulated ? SimulatedHeartbeatLimit : RealLimit);
+
+    /// <returns>A sentence on the work that has not ended; null if only heartbeats are left.</returns>
+    public async Task<string?> AwaitEnd(IRunNodes nodes, IWorkload workload, CancellationToken cancellationToken)
     {
         var probes = new RunClients(nodes.Ask, workload, seed: 0) { KeepsHistory = false };
-        var limit = recoversWithin > MinLimit ? recoversWithin : MinLimit;
         var idleAt = TimeSpan.Zero;
         long? writes = null;
         while (true)
         {
             var now = TimeSpan.FromMicroseconds(probes.Now);
-            var activity = await Look(nodes, probes, limit - now, cancellationToken).ConfigureAwait(false);
-            var near = activity.Timers.FindAll(timer => now + timer.DueIn <= limit);
+            var activity = await Look(nodes, probes, Limit - now, cancellationToken).ConfigureAwait(false);
+            var near = activity.Timers.FindAll(
+                timer => now + timer.DueIn <= Limit && (!timer.Recurs || timer.DueIn <= AtLeastRecovery(RealLimit)));
+            NoteSingles(activity, now);
+            if (activity.Writes != writes)
+            {
+                _writtenAt = now;
+            }
+
             if (activity.Writes != writes || near.Exists(timer => !timer.Recurs))
             {
                 writes = activity.Writes;
                 idleAt = now + near.Select(timer => timer.DueIn + LookEvery).Append(QuietFor).Max();
             }
 
-            if (now >= idleAt || now >= limit)
+            var unfinished = Unfinished(activity, now);
+            if (now >= idleAt || now >= (unfinished is null ? HeartbeatLimit : Limit))
             {
-                return Unfinished(activity, isBusy: now < idleAt, now);
+                return unfinished;
             }
 
             await Task.Delay(LookEvery, cancellationToken).ConfigureAwait(false);
         }
     }
 
-    private static string? Unfinished(NodeActivity activity, bool isBusy, TimeSpan waited)
+    private TimeSpan AtLeastRecovery(TimeSpan limit) => recoversWithin > limit ? recoversWithin : limit;
+
+    private void NoteSingles(NodeActivity activity, TimeSpan now)
     {
-        var when = $"It was checked {waited.TotalSeconds:0} s after the last request";
-        if (activity.Timers.Find(timer => !timer.Recurs) is { } pending)
+        foreach (var timer in activity.Timers.Where(timer => !timer.Recurs))
         {
-            return $"{when}, {pending.DueIn.TotalSeconds:N0} s before a timer of {pending.Owner}. A longer --recovery waits for that.";
+            var known = _singles.GetValueOrDefault(timer.Owner) ?? new SingleTimers(now, now, timer.DueIn, timer.DueIn);
+            _singles[timer.Owner] = known with
+            {
+                SeenAt = now,
+                DueIn = timer.DueIn,
+                Longest = timer.DueIn > known.Longest ? timer.DueIn : known.Longest,
+            };
+        }
+    }
+
+    /// <summary>Writes are more likely a saga's, so they count as a heartbeat only beside a periodic timer, or after an hour.</summary>
+    private string? Unfinished(NodeActivity activity, TimeSpan now)
+    {
+        var when = $"It was checked {now.TotalSeconds:N0} s after the last request";
+        foreach (var (owner, timers) in _singles.Where(pair => now - pair.Value.SeenAt < QuietFor))
+        {
+            var isSteady = now - timers.Since >= MinBeats * timers.Longest;
+            if (!isSteady || IsWriting(within: timers.Longest + QuietFor))
+            {
+                return $"{when}, {timers.DueIn.TotalSeconds:N0} s before a timer of {owner}. {Remedy}";
+            }
         }
 
-        return isBusy ? $"{when}, while the program was still at work." : null;
+        return IsWriting(within: QuietFor) && !activity.Timers.Exists(timer => timer.Recurs)
+            ? $"{when}, while the program was still writing to its journal. {Remedy}"
+            : null;
+
+        bool IsWriting(TimeSpan within) => now - _writtenAt < within && now < SimulatedLimit;
     }
 
     private static async Task<NodeActivity> Look(IRunNodes nodes, RunClients probes, TimeSpan within, CancellationToken cancellationToken)
@@ -67,4 +115,10 @@ internal static class WorkInFlight
             .Select(answer => AgentJson.Read<NodeActivity>($"{answer.Reply}")).ToList();
         return new NodeActivity(all.Sum(activity => activity.Writes), [.. all.SelectMany(activity => activity.Timers)]);
     }
+
+    /// <param name="Since">When the first was seen.</param>
+    /// <param name="SeenAt">When the last was seen.</param>
+    /// <param name="DueIn">Of the last one, at that time.</param>
+    /// <param name="Longest">The longest delay of any.</param>
+    private sealed record SingleTimers(TimeSpan Since, TimeSpan SeenAt, TimeSpan DueIn, TimeSpan Longest);
 }

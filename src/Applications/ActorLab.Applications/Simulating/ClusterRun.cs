@@ -78,7 +78,7 @@ internal sealed class ClusterRun(SimulatedRun run, Storm storm, TimeSpan patienc
         var breakers = cluster.Database is null ? TimeSpan.Zero : cluster.Nodes.Max(node => node.Breakers);
         cluster.HasSpares = storm.Deploys();
         _deployed = new DeployedNodes(nodes, patience, recovery ?? RecoveryTime.For(patience, breakers));
-        var plan = IsOpenEnded ? AppRuns.Of(_deployed, storm) : AppRuns.Of(_deployed, storm, run.Recording.Aims);
+        var plan = IsOpenEnded ? AppRuns.Of(_deployed, storm) : AppRuns.Of(_deployed, storm, isSimulated: true, run.Recording.Aims);
         plan = Pilot?.Steer(plan, _deployed, patience) ?? plan;
         Seq<JudgeOfRun> judges = [.. plan.Judges.Select(Outside)];
         var result = await Runner.Do(plan with { Judges = judges }, _ => { }, CancellationToken.None).ConfigureAwait(false);

@@ -38,16 +38,16 @@ internal static class AppRuns
     }
 
     /// <summary>With the operations of a storm. After those, clients ask only to see the nodes recover.</summary>
-    public static Run Of(DeployedNodes nodes, Storm storm, Action<string> aiming)
+    public static Run Of(DeployedNodes nodes, Storm storm, bool isSimulated, Action<string> aiming)
     {
-        var workload = new AppWorkload(nodes.Application) { Script = storm.Operations };
+        var workload = new AppWorkload(nodes.Application) { Script = storm.Operations, IsSimulated = isSimulated };
         return Of(nodes, workload, storm, new Pace(workload.Clients.Count, workload.Clients.Count) { After = storm.Time }, aiming);
     }
 
-    /// <summary>For a person, who sets the load.</summary>
+    /// <summary>For a person, who sets the load of a simulation.</summary>
     public static Run Of(DeployedNodes nodes, Storm storm)
     {
-        var workload = new AppWorkload(nodes.Application);
+        var workload = new AppWorkload(nodes.Application) { IsSimulated = true };
         var run = Of(nodes, workload, storm, new Pace(workload.Clients.Count, workload.Clients.Count), _ => { });
         nodes.IsCalm = false;
         return run;

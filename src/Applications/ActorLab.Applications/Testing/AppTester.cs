@@ -121,7 +121,7 @@ public sealed class AppTester(AppRequest named, ScenarioCatalogue catalogue, (st
         await using var nodes = new DeployedNodes(hosts, patience, request.Recovery ?? RecoveryTime.For(patience, breakers));
         await RegionWait.UntilRegistered(lab.Nodes, nodes.Ids.Select(node => node.Name), progress, warn, stopped).ConfigureAwait(false);
         var run = Storm is { } storm
-            ? AppRuns.Of(nodes, storm, _ => { })
+            ? AppRuns.Of(nodes, storm, isSimulated: false, _ => { })
             : AppRuns.Of(nodes, PlanFor(request, nodes.Ids, patience), request);
         var result = await LogsOf(lab).UnlessDecided(folder, () => Runner.Do(run, progress, stopped)).ConfigureAwait(false);
         if ((app.Reports.Refusal ?? app.Database?.Trouble) is { } refusal)

@@ -47,12 +47,13 @@ internal sealed class ProgramTimers(NodeAgent node)
     /// <summary>Call it before each operation. Single timers that precede the first one belong to loops in the background.</summary>
     public void NoteBackground() => _ofBackground ??= [.. Pending().Where(timer => !timer.Recurs).Select(timer => timer.Owner)];
 
-    /// <summary>For each owner, its last timer among those that are due within this time, or else its first.</summary>
+    /// <summary>For each owner, its last timer of each minute within this time, and its first one beyond.</summary>
     public List<PendingTimer> Summarize(TimeSpan within) =>
     [
         .. from timer in Pending()
-           group timer by (timer.Owner, timer.Recurs, IsNear: timer.DueIn <= within) into alike
-           orderby alike.Key.Owner, alike.Key.Recurs, alike.Key.IsNear
+           let isNear = timer.DueIn <= within
+           group timer by (timer.Owner, timer.Recurs, IsNear: isNear, Minute: isNear ? (int)timer.DueIn.TotalMinutes : 0) into alike
+           orderby alike.Key.Owner, alike.Key.Recurs, alike.Key.IsNear, alike.Key.Minute
            select alike.Key.IsNear ? alike.MaxBy(timer => timer.DueIn)! : alike.MinBy(timer => timer.DueIn)!,
     ];
 

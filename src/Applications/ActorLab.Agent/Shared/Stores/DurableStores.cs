@@ -30,6 +30,7 @@ internal static class DurableStores
         if (!isLmdb)
         {
             hocon.Set("lmdb.write-behind-interval", "off");
+            hocon.Set("lmdb.map-size", $"{long.MaxValue}");
             hocon.Set($"lmdb.{FileDurableStore.BeginsEmpty}", false);
         }
         else if (section.GetBoolean($"lmdb.{FileDurableStore.BeginsEmpty}") && section.GetStringList("keys", []).Count > 0)

@@ -5,6 +5,7 @@ using System.Text;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.DistributedData.Durable;
+using Akka.Event;
 using Akka.Serialization;
 
 #if CLUSTER
@@ -30,6 +31,11 @@ public sealed class FileDurableStore : UntypedActor, IWithTimers
     private readonly Dictionary<string, DurableDataEnvelope> _pending = [];
     private readonly Serializer _serializer;
     private readonly string _folder;
+    private readonly long _mapSize;
+
+    /// <summary>The length of each stored value. LMDB needs more than their sum, so a write that fails here fails there too.</summary>
+    private readonly Dictionary<string, int> _lengths = [];
+    private long _used;
 
     /// <summary>Zero if a value is written before it is acknowledged.</summary>
     private readonly TimeSpan _writeBehind;
@@ -45,6 +51,7 @@ public sealed class FileDurableStore : UntypedActor, IWithTimers
             _folder += $"-{Akka.Remote.AddressUidExtension.Uid(Context.System)}";
         }
 
+        _mapSize = durable.GetByteSize("lmdb.map-size", null) ?? long.MaxValue;
         var isOff = durable.GetString(interval, "off").ToLowerInvariant() is "off" or "false" or "no";
         _writeBehind = isOff ? TimeSpan.Zero : durable.GetTimeSpan(interval);
     }
@@ -103,9 +110,10 @@ public sealed class FileDurableStore : UntypedActor, IWithTimers
 
     private void WriteAndReply(Store store)
     {
+        bool isWritten;
         try
         {
-            Write(store.Key, store.Data);
+            isWritten = TryWrite(store.Key, store.Data);
         }
         catch (Exception)
         {
@@ -113,7 +121,7 @@ public sealed class FileDurableStore : UntypedActor, IWithTimers
             throw;
         }
 
-        store.Reply?.ReplyTo.Tell(store.Reply.SuccessMessage);
+        store.Reply?.ReplyTo.Tell(isWritten ? store.Reply.SuccessMessage : store.Reply.FailureMessage);
     }
 
     /// <summary>
@@ -135,13 +143,35 @@ public sealed class FileDurableStore : UntypedActor, IWithTimers
     {
         foreach (var (key, data) in _pending)
         {
-            Write(key, data);
+            TryWrite(key, data);
         }
 
         _pending.Clear();
     }
 
-    private void Write(string key, DurableDataEnvelope data)
+    /// <returns>False if the map is full.</returns>
+    private bool TryWrite(string key, DurableDataEnvelope data)
+    {
+        var bytes = _serializer.ToBinary(data);
+        var growth = bytes.Length - _lengths.GetValueOrDefault(key);
+        if (growth > 0 && _used + growth > _mapSize)
+        {
+            Context.GetLogger().Error("Failed to store [{Key}]: the durable data would exceed lmdb.map-size, {Size} bytes.", key, _mapSize);
+            return false;
+        }
+
+        Write(key, bytes);
+        NoteLength(key, bytes.Length);
+        return true;
+    }
+
+    private void NoteLength(string key, int length)
+    {
+        _used += length - _lengths.GetValueOrDefault(key);
+        _lengths[key] = length;
+    }
+
+    private void Write(string key, byte[] bytes)
     {
         // A key may have any length and any characters, which a file's name may not.
         var path = Path.Combine(_folder, Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key))) + Extension);
@@ -149,7 +179,6 @@ public sealed class FileDurableStore : UntypedActor, IWithTimers
         using (var file = new FileStream(draft, FileMode.Create, FileAccess.Write))
         using (var writer = new BinaryWriter(file))
         {
-            var bytes = _serializer.ToBinary(data);
             writer.Write(key);
             writer.Write(bytes.Length);
             writer.Write(bytes);
@@ -188,6 +217,7 @@ public sealed class FileDurableStore : UntypedActor, IWithTimers
 
                 var data = Context.System.Serialization.Deserialize(reader.ReadBytes(length), _serializer.Identifier, manifest);
                 entries[key] = (DurableDataEnvelope)data;
+                NoteLength(key, length);
             }
 
             return entries.ToImmutable();

@@ -39,6 +39,17 @@ public sealed record PluginClass(string Name, Type? Type)
 
     public static PluginClass Named(string name) => new(name.Split(',')[0].Trim(), name.Length == 0 ? null : Find(name));
 
+    /// <summary>The most bytes that its database takes for one event or snapshot; null if the lab knows no such limit.</summary>
+    public int? MaxPayloadIn(Config section) => Name switch
+    {
+        $"{Persistence}.Azure.Journal.AzureTableStorageJournal" => 64 * 1024, // one property of a table's row
+
+        // One document. With legacy serialization, the driver maps the event itself, perhaps to fewer bytes.
+        $"{Persistence}.MongoDb.Journal.MongoDbJournal" or $"{Persistence}.MongoDb.Snapshot.MongoDbSnapshotStore"
+            when !section.GetBoolean("legacy-serialization") => 16 * 1024 * 1024,
+        _ => null,
+    };
+
     /// <summary>Whether a test has written it, to fail or to count, say. Replacing such a store would fail the test.</summary>
     public bool IsTestDouble(Config section)
     {

@@ -98,6 +98,7 @@ internal sealed class StoreGuard
         {
             hocon.Set("class", StoreClasses.NameOf(isJournal ? StoreClasses.Journal : StoreClasses.Snapshots));
             hocon.Set(StoreTables.KeySetting, StoreTables.KeyOf(path, section));
+            hocon.Set(StoreTables.MaxPayloadSetting, $"{plugin.MaxPayloadIn(section) ?? int.MaxValue}");
             Say(path, $"the lab's {(isJournal ? "journal" : "snapshot store")} in {_stores.Tables.Shown}", plugin.Name.Split('.')[^1]);
         }
 

@@ -16,6 +16,9 @@ internal sealed class StoreTables(ExtendedActorSystem system, Config section)
 {
     public const string KeySetting = "actorlab-store";
 
+    /// <summary>See <see cref="PluginClass.MaxPayloadIn"/>.</summary>
+    public const string MaxPayloadSetting = "actorlab-max-payload";
+
     /// <summary>In the order in which <see cref="Deserialize"/> reads them.</summary>
     public const string PayloadColumns = "serializer, manifest, payload";
 
@@ -68,11 +71,18 @@ internal sealed class StoreTables(ExtendedActorSystem system, Config section)
         }
     }
 
+    /// <exception cref="InvalidOperationException">The replaced store's database would refuse so many bytes.</exception>
     public StoredPayload Serialize(object value) => Serialization.WithTransport(system, () =>
     {
         var usual = TextAt(section, "serializer") is { Length: > 0 } name ? name : null;
         var serializer = system.Serialization.FindSerializerForType(value.GetType(), usual);
-        return new StoredPayload(serializer.Identifier, Serialization.ManifestFor(serializer, value) ?? "", serializer.ToBinary(value));
+        var bytes = serializer.ToBinary(value);
+        if (section.GetInt(MaxPayloadSetting, int.MaxValue) is var max && bytes.Length > max)
+        {
+            throw new InvalidOperationException($"{value.GetType().Name} has {bytes.Length} bytes, and your store takes at most {max}.");
+        }
+
+        return new StoredPayload(serializer.Identifier, Serialization.ManifestFor(serializer, value) ?? "", bytes);
     });
 
     /// <param name="row">Begins with <see cref="PayloadColumns"/>.</param>
