@@ -39,7 +39,7 @@ internal sealed class ProgramRun : IApplicationRun
         // A reader's application may have other clients, other stores, and replicas that lag.
         Users = program.IsPrecompiledBank
             ? new(cluster.Judges, startsEmpty: true)
-            : new(cluster.Judges, startsEmpty: false, RecoveryTime.Min);
+            : new(cluster.Judges, startsEmpty: true, RecoveryTime.Min, hasOtherClients: true);
         if (program.IsBank && cluster.Setup.Lesson is not null)
         {
             Lesson = new LessonValues(cluster, node => _processes[node.Name].Agent.IsReady);

@@ -44,7 +44,7 @@ public sealed class LiveApp : IOperationHost
         // A user's application may have other clients, other stores, and replicas that lag.
         _watch = app.Application.IsBuiltIn
             ? new(app.Reports.Judges, startsEmpty: !app.MayHaveOldData)
-            : new(app.Reports.Judges, startsEmpty: false, RecoveryTime.Min);
+            : new(app.Reports.Judges, startsEmpty: !app.MayHaveOldData, RecoveryTime.Min, hasOtherClients: true);
         _clients = new((node, request, stopped) => client.Operate(node.Name, request, stopped), new AppWorkload(app.Application), 0)
         {
             KeepsHistory = false,

@@ -8,17 +8,18 @@ namespace ActorLab.Inspection;
 /// other threads out. Neither its memory nor the cost of a call grows with the length of the run.
 /// </summary>
 /// <param name="judges">The host tells them its nodes' events.</param>
-/// <param name="startsEmpty">Whether all counters start at 0, and only the watched requests add to them.</param>
+/// <param name="startsEmpty">Whether all counters start at 0.</param>
 /// <param name="staleFor">
 /// How long replicas may lag in a calm cluster. Unless that is zero, the host must only read a key that <see cref="IsInDoubt"/>.
 /// </param>
-public sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan staleFor = default)
+/// <param name="hasOtherClients">Whether more than the watched requests may add to a counter.</param>
+public sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan staleFor = default, bool hasOtherClients = false)
 {
     private const int MaxText = 160;
 
     private readonly WholeCluster _cluster = new();
     private readonly LastingOutages _outages = new();
-    private KeptWrites _writes = new(startsEmpty, staleFor);
+    private KeptWrites _writes = new(startsEmpty, staleFor, hasOtherClients);
     private long? _healthySince;
     private long _stalledUntil;
 
@@ -28,7 +29,7 @@ public sealed class AppWatch(NodeJudges judges, bool startsEmpty, TimeSpan stale
     public bool IsInDoubt(string key) => _writes.IsInDoubt(key);
 
     /// <summary>For when the journal was erased on purpose.</summary>
-    public void ForgetWrites() => _writes = new(startsEmpty, staleFor);
+    public void ForgetWrites() => _writes = new(startsEmpty, staleFor, hasOtherClients);
 
     public PendingRequest Begin(WatchedRequest request, long now)
     {

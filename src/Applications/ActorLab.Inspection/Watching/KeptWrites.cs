@@ -8,7 +8,7 @@ namespace ActorLab.Inspection;
 /// Judges that counters and sets keep their acknowledged writes. A node that was paused and downed still answers from its old memory for
 /// a moment. So, like the final reads of a test, only a read in a calm cluster can break the claim. Any other only raises a doubt.
 /// </summary>
-public sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
+public sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor, bool hasOtherClients)
 {
     public const string Name = "No Lost Writes";
 
@@ -17,6 +17,7 @@ public sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
     private readonly Dictionary<string, KeyLedger> _ledgers = [];
     private readonly OrderedDictionary<string, string> _doubts = [];
     private RunFinding? _broken;
+    private string? _excess;
     private long _writes;
     private long _goodReads;
 
@@ -32,7 +33,7 @@ public sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
 
         if (!_ledgers.TryGetValue(key, out var ledger))
         {
-            ledger = _ledgers[key] = request.IsOfSet ? new SetLedger() : new CounterLedger(startsEmpty);
+            ledger = _ledgers[key] = request.IsOfSet ? new SetLedger() : new CounterLedger(startsEmpty, hasOtherClients);
         }
 
         if (request.Adds is { } value)
@@ -59,6 +60,7 @@ public sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
         }
 
         var verdict = ledger.Judge(pending, reply);
+        _excess ??= ledger.ExcessIn(pending, reply);
         var settledBy = pending.Began - (long)staleFor.TotalMicroseconds;
         if (verdict.Kind != VerdictKind.Violated)
         {
@@ -82,9 +84,9 @@ public sealed class KeptWrites(bool startsEmpty, TimeSpan staleFor)
             return _broken;
         }
 
-        if (_doubts.Count > 0)
+        if ((_excess ?? _doubts.Values.FirstOrDefault()) is { } doubt)
         {
-            return Finding(VerdictKind.Undecided, _doubts.GetAt(0).Value);
+            return Finding(VerdictKind.Undecided, doubt);
         }
 
         return _goodReads == 0

@@ -136,6 +136,24 @@ public sealed class AppWatchTests
         Assert.Equal(VerdictKind.Violated, Writes.Verdict);
     }
 
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(false, 100)]
+    public void A_counter_that_is_too_high_stays_undecided_if_others_may_have_added(bool startsEmpty, long initial)
+    {
+        _watch = new(new NodeJudges(), startsEmpty, hasOtherClients: true);
+        Look(Whole);
+        Add(5);
+        Read(initial + 5);
+        Add(3, Outcome.Unknown);
+        Read(initial + 8);
+        Assert.Equal(VerdictKind.Holds, Writes.Verdict);
+        Read(initial + 9);
+        Add(3, Outcome.Unknown);
+        Read(initial + 9);
+        Assert.Equal(VerdictKind.Undecided, Writes.Verdict);
+    }
+
     [Fact]
     public void An_element_is_lost_once_the_replicas_have_had_their_time()
     {

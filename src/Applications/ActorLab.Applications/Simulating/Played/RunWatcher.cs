@@ -37,7 +37,7 @@ internal sealed class RunWatcher
         _sampler = new NodeSampler(cluster);
         Users = cluster.Application.IsBuiltIn
             ? new(cluster.Reports.Judges, startsEmpty: true)
-            : new(cluster.Reports.Judges, startsEmpty: false, RecoveryTime.Min);
+            : new(cluster.Reports.Judges, startsEmpty: true, RecoveryTime.Min, hasOtherClients: true);
         cluster.WatchOrder = WatchOrder;
         cluster.Recording.Logged += Hear;
         cluster.Starting += Starts;
