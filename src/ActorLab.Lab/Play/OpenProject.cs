@@ -7,13 +7,14 @@ namespace ActorLab.Lab;
 /// <summary>A project with its newest build that has worked, and the run of that build.</summary>
 /// <param name="project">What is built.</param>
 /// <param name="job">Each build's run is this one.</param>
+/// <param name="replaced">The branches of all runs that were replaced or left. It only grows, so a place in it names a branch.</param>
 /// <param name="gate">Held by whoever uses a run.</param>
 /// <param name="progress">Told how far a start or a long move is.</param>
 /// <param name="progressOfBuild">Told what the build and the workers remark, at any time.</param>
 /// <param name="stopped">Ends any wait.</param>
 internal sealed class OpenProject(
-    PlayedProject project, StormJob job, Lock gate, Action<string> progress, Action<string> progressOfBuild, CancellationToken stopped)
-    : IDisposable
+    PlayedProject project, StormJob job, List<BranchSteps> replaced, Lock gate, Action<string> progress, Action<string> progressOfBuild,
+    CancellationToken stopped) : IDisposable
 {
     private PlayWorker? _worker;
     private bool _needsNewLauncher;
@@ -70,8 +71,26 @@ internal sealed class OpenProject(
         while (_needsNewLauncher);
     }
 
+    /// <summary>The branches of earlier runs that this run lacks, the newest first.</summary>
+    public EarlierBranch[] EarlierBranches()
+    {
+        var present = Branches();
+        return
+        [
+            .. from entry in replaced.Index().Reverse()
+               where !present.Concat(replaced.Skip(entry.Index + 1)).Any(entry.Item.IsPartOf)
+               let lines = entry.Item.Commands.Select(command => $"{ClusterMoment.NameOf(command.Time)}: {command.Line}")
+               select new EarlierBranch(entry.Index, [.. lines]),
+        ];
+    }
+
+    /// <summary>Takes the steps of an earlier branch again, as a branch of this run.</summary>
+    /// <returns>Why a command was left out; null if none was.</returns>
+    public string? BringBack(int id) => Run!.Repeat(replaced.ElementAtOrDefault(id) ?? throw new BadInput("There is no such branch."));
+
     public void Dispose()
     {
+        KeepBranches();
         _worker?.Dispose();
         Launcher?.Dispose();
     }
@@ -79,6 +98,11 @@ internal sealed class OpenProject(
     /// <summary>Other code may send a message another way, or not at all, and so escape the fault that showed a mistake.</summary>
     private static string? MissedMessages(int before, int now) =>
         now < before ? $"This run has held or dropped {Core.Counted.Of(now, "message")}, and the one before {before:N0}." : null;
+
+    private List<BranchSteps> Branches() => Run is null ? [] : [.. Run.Tips.Select(Run.StepsTo)];
+
+    private void KeepBranches() =>
+        replaced.AddRange(Branches().FindAll(branch => branch.Commands.Count > 0 && !replaced.Exists(branch.IsPartOf)));
 
     private async Task<WorkerLauncher> UpdatedLauncher()
     {
@@ -105,6 +129,7 @@ internal sealed class OpenProject(
         }
 
         progress("starting it");
+        KeepBranches();
         Run = new ProjectRun(_worker!, launcher.Application, job, progress);
         Run.AwaitServing();
         var nodes = Run.Latest;

@@ -1,3 +1,4 @@
+using System.Text;
 using ActorLab.Applications;
 using ActorLab.BrowserCluster;
 using ActorLab.Console;
@@ -58,10 +59,11 @@ internal sealed class PlayConsole(PlaySession session, Func<string> newLink) : S
         var moments = run.Now.Path().TakeWhile(moment => moment.Akka.Program!.Clients < ClientsPhase.Finishing).ToList();
         var last = moments[^1];
         var played = new PlayedCluster(run.Application.Nodes.Count, last.Recorded, (run.Serving ?? last).Time, last.Time);
+        var commands = moments.Where(moment => !moment.ShowsAsFault).Select(moment => moment.Command).OfType<string>();
         return new ApplicationSpec(application, played, xunit)
         {
             Broken = [.. run.Now.Verdicts.Where(verdict => verdict.IsBroken).Select(verdict => verdict.Name)],
-            LeftOut = [.. moments.Where(moment => !moment.ShowsAsFault).Select(moment => moment.Command).OfType<string>()],
+            LeftOut = [.. commands.Select(Secrets.Hide)],
         };
     }
 
@@ -100,10 +102,15 @@ internal sealed class PlayConsole(PlaySession session, Func<string> newLink) : S
             var ended = run.Now.EndedReply(begun.Id) ?? begun;
             return ended.IsWaiting ? throw new CommandFailed(run.Now.Ending!) : ended;
         });
-        reply.Outputs.ForEach(c.Repeat);
+        foreach (var output in reply.Outputs)
+        {
+            c.Repeat(OutputJson.Read(Encoding.UTF8.GetBytes(Secrets.HideGivenInJson(OutputJson.Write(output).ToJsonString()))));
+        }
+
         if (reply.Failure is { } failure)
         {
-            throw failure;
+            var masked = Secrets.HideGiven(failure.Message);
+            throw masked == failure.Message ? failure : new CommandFailed(masked);
         }
     }
 

@@ -2,6 +2,7 @@ using ActorLab.BrowserCluster;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Playground;
+using ActorLab.Workbench;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -34,8 +35,10 @@ internal sealed class PlayRoutes(PlaySession session, PageAccess access, int por
     {
         using var reader = new StreamReader(request.Body);
         var text = await reader.ReadToEndAsync(request.HttpContext.RequestAborted).ConfigureAwait(false);
-        return Results.Text(await Task.Run(() => Requests.Answer(text, handle, known)).ConfigureAwait(false), Json);
+        return Masked(await Task.Run(() => Requests.Answer(text, handle, known)).ConfigureAwait(false));
     }
+
+    private static IResult Masked(string json) => Results.Text(Secrets.HideGivenInJson(json), Json);
 
     private async Task<IResult> Status(HttpContext context, int after)
     {
@@ -43,6 +46,6 @@ internal sealed class PlayRoutes(PlaySession session, PageAccess access, int por
         await session.Status.AwaitOtherThan(after).WaitAsync(LongestWait, ended.Token)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         context.Response.Headers.CacheControl = "no-store";
-        return Results.Text(FrameJson.Of(session.Status.Now), Json);
+        return Masked(FrameJson.Of(session.Status.Now));
     }
 }

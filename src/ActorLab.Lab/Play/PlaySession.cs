@@ -21,6 +21,7 @@ internal sealed record RunCommands(IReadOnlyList<Palette> Palettes, IReadOnlyLis
 internal sealed partial class PlaySession : IDisposable
 {
     private readonly Channel<Func<Task>> _changes = Channel.CreateBounded<Func<Task>>(8);
+    private readonly List<BranchSteps> _replaced = [];
     private readonly Action<string> _tell;
     private readonly CancellationToken _stopped;
     private readonly OpenProject _own;
@@ -94,11 +95,12 @@ internal sealed partial class PlaySession : IDisposable
     /// <summary>Answers a <see cref="ProjectRequest"/>. What takes long is only begun, and shows in the status.</summary>
     public object? AnswerPage(EngineRequest request) => request switch
     {
-        ProjectRequest.Source(var file) => new JsonObject { ["text"] = Secrets.HideGiven(Shown.Project.ReadSource(file)) },
+        ProjectRequest.Source(var file) => new JsonObject { ["text"] = MaskedSource(file) },
         ProjectRequest.CompareBuilds => Use(_ => RunComparison.Of(
             (Shown.Earlier ?? throw new CommandFailed("There is no earlier build.")).End, Shown.Repeated!)),
         ProjectRequest.Choose(var programs) => Later(() => Choose(programs)),
         ProjectRequest.StartAfresh => Later(StartAfresh),
+        ProjectRequest.BringBack(var id) => Later(() => BringBack(id)),
         ProjectRequest.AddServers => Later(AddServers),
         ProjectRequest.Keep => Later(Keep),
         ProjectRequest.BackToOwnRun => Later(BackToOwnRun),
@@ -130,7 +132,14 @@ internal sealed partial class PlaySession : IDisposable
 
     private static string NewsOf(RunFinding broken) => $"“{broken.Name}” is broken. {broken.Sentence}";
 
-    private OpenProject Open(PlayedProject project, StormJob job) => new(project, job, Gate, ShowProgress, ShowIfBuilding, _stopped);
+    private OpenProject Open(PlayedProject project, StormJob job) =>
+        new(project, job, _replaced, Gate, ShowProgress, ShowIfBuilding, _stopped);
+
+    private string MaskedSource(string file)
+    {
+        var source = SecretSource.File(file, Shown.Project.ReadSource(file));
+        return Secrets.MaskAt(source.Text, source.Found.Select(secret => (secret.Piece.Start, secret.Piece.End)));
+    }
 
     private void ShowIfBuilding(string text) =>
         Status.Change(status => IsBuilding ? status with { Progress = Secrets.Hide(text) } : status);
@@ -195,6 +204,7 @@ internal sealed partial class PlaySession : IDisposable
             Forms = run?.Forms ?? [],
             CanKeep = open is { Project.IsDrafted: true, Kept: null, Run.Serving: not null },
             HasEarlier = open.Earlier is not null,
+            EarlierBranches = open.EarlierBranches(),
             HasOwnRunBehind = _failure is not null,
         });
         _tell(Status.Now.Trouble ?? (run is null ? "Choose its programs in the page." : $"{open.Project.Name} is on the stage."));
@@ -259,6 +269,14 @@ internal sealed partial class PlaySession : IDisposable
     {
         Shown.StartsAfresh = true;
         return Build();
+    }
+
+    private Task BringBack(int id)
+    {
+        var leftOut = Use(_ => Shown.BringBack(id));
+        ShowNews(leftOut ?? "This build has taken the steps of that branch.");
+        Status.Change(status => status with { Moves = status.Moves + 1 });
+        return Task.CompletedTask;
     }
 
     /// <summary>The run goes on without the description, whose clients would change it.</summary>

@@ -139,7 +139,7 @@ internal sealed partial class PlayedNodes : IPlayedNodes, IInspectedNodes
     {
         _seen = seen;
         var halt = _messages.Add(seen, until);
-        _printed.AddRange(seen.Printed.Select(line => line with { At = Math.Min(line.At, until) }));
+        _printed.AddRange(seen.Printed.Select(line => line with { At = Math.Min(line.At, until), Text = Secrets.Hide(line.Text) }));
         foreach (var fault in seen.NewFaults)
         {
             Record.Add(Math.Min((long)fault.At.TotalMicroseconds, until), fault.Action);

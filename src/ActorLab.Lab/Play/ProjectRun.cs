@@ -88,9 +88,26 @@ internal sealed class ProjectRun : PlayedRun
 
     /// <summary>Takes the commands that have led to the shown moment of another build's run, as long after it began to serve.</summary>
     /// <returns>Why a command was left out; null if none was.</returns>
-    public string? Repeat(ProjectRun earlier) => Serving is null || earlier.Serving is null ? null : Restore(
-        TimedMove.UpTo(earlier.Now, earlier.Now.Time).Select(TimedMove.Parse).Where(move => move.Time >= earlier.Serving.Time)
-            .Select(move => TimedMove.Of(move.Time - earlier.Serving.Time + Serving.Time, move.Line)));
+    public string? Repeat(ProjectRun earlier) => Serving is null ? null : Repeat(earlier.StepsTo(earlier.Now));
+
+    /// <summary>Takes the steps of any build's branch, from the moment at which this build began to serve.</summary>
+    /// <returns>Why a command was left out; null if none was.</returns>
+    /// <exception cref="CommandFailed">It has never served.</exception>
+    public string? Repeat(BranchSteps steps)
+    {
+        var start = Serving ?? throw new CommandFailed("This build has not started, so it cannot take any steps.");
+        Cursor.Clear();
+        Show(start);
+        return Restore(steps.Commands.Select(command => TimedMove.Of(start.Time + command.Time, command.Line))
+            .Append(TimedMove.Of(start.Time + steps.Length, "")));
+    }
+
+    public BranchSteps StepsTo(ClusterMoment last)
+    {
+        var start = (Serving ?? last).Time;
+        var commands = TimedMove.UpTo(last, last.Time).Select(TimedMove.Parse).Where(move => move.Line != "" && move.Time >= start);
+        return new BranchSteps([.. commands.Select(move => (move.Time - start, move.Line))], Math.Max(0, last.Time - start));
+    }
 
     /// <summary>The same run up to a moment, in another worker.</summary>
     public ProjectRun CopyUpTo(ClusterMoment moment, PlayWorker worker, Breakpoint? breakpoint = null)

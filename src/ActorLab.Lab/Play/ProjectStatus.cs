@@ -45,12 +45,20 @@ public sealed record ProjectStatus(string Name)
     /// <summary>Whether there is a run of an earlier build to compare with.</summary>
     public bool HasEarlier { get; init; }
 
+    /// <summary>What a new build, a fresh start or the way back from a failure has left behind.</summary>
+    public EarlierBranch[] EarlierBranches { get; init; } = [];
+
     /// <summary>How far a search is, or what a debugged run waits for; null if neither is under way.</summary>
     public string? Work { get; init; }
 
     /// <summary>Whether a failure is shown in the place of the user's own run.</summary>
     public bool HasOwnRunBehind { get; init; }
 }
+
+/// <summary>A branch of an earlier run, which can be brought back.</summary>
+/// <param name="Id">Names it for as long as the lab runs.</param>
+/// <param name="Steps">Its commands, each with its time.</param>
+public sealed record EarlierBranch(int Id, string[] Steps);
 
 /// <summary>What that page asks for, besides the moves of the run. None names a path or a command of its own.</summary>
 public static class ProjectRequest
@@ -60,6 +68,9 @@ public static class ProjectRequest
 
     /// <summary>Builds it, and starts a run without any of the earlier commands.</summary>
     public sealed record StartAfresh : EngineRequest;
+
+    /// <param name="Id">Of one of the <see cref="ProjectStatus.EarlierBranches"/>.</param>
+    public sealed record BringBack(int Id) : EngineRequest;
 
     public sealed record AddServers : EngineRequest;
 

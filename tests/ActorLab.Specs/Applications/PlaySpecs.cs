@@ -27,6 +27,145 @@ public sealed class PlaySpecs
         }
         """;
 
+    /// <summary>A boss on one node hires a worker on another, which reports and stops.</summary>
+    private static readonly string Workers = $$"""
+        #:package Akka.Cluster@{{typeof(Akka.Actor.ActorSystem).Assembly.GetName().Version!.ToString(3)}}
+        using Akka.Actor;
+        using Akka.Cluster;
+
+        var system = ActorSystem.Create("firm", "akka.actor.provider = cluster");
+        system.ActorOf(Props.Create<Boss>(), "boss");
+        system.ActorOf(Props.Create<Worker>(), "worker");
+        await system.WhenTerminated;
+
+        public sealed record Hire;
+
+        public sealed record Done;
+
+        public sealed class Boss : ReceiveActor
+        {
+            private string _heard = "";
+
+            public Boss()
+            {
+                var cluster = Cluster.Get(Context.System);
+                ReceiveAsync<Hire>(async hire =>
+                {
+                    var other = cluster.State.Members.First(member => member.Address != cluster.SelfAddress).Address;
+                    var worker = await Context.ActorSelection($"{other}/user/worker").ResolveOne(TimeSpan.FromSeconds(1));
+                    Context.Watch(worker);
+                    await Task.Delay(500);
+                    worker.Tell(hire);
+                    Sender.Tell("hired");
+                });
+                Receive<Done>(_ => Console.WriteLine(_heard += "report,"));
+                Receive<Terminated>(_ => Console.WriteLine(_heard += "end,"));
+            }
+        }
+
+        public sealed class Worker : ReceiveActor
+        {
+            public Worker() => Receive<Hire>(_ =>
+            {
+                Sender.Tell(new Done());
+                Context.Stop(Self);
+            });
+        }
+        """;
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
+    public async Task Branches_survive_a_reload_and_a_second_tab_and_come_back_after_a_build()
+    {
+        await using var lab = await PlayedLab.StartWith("counter.cs", Counter);
+        await lab.NextLine();
+        using var api = await lab.AsPage();
+        var start = (int)(await Ask(api, "player", new { @do = "stay" }))["play"]!["at"]!;
+        foreach (var amount in new[] { 20, 300 })
+        {
+            await Ask(api, "player", new { @do = "go", to = start });
+            await lab.Pbm($$"""request ask /user/counter Add '{"by": {{amount}}}'""");
+            await lab.Pbm("time wait 1s");
+        }
+
+        var before = await Branches();
+        await using var browser = await LiveBrowser.Start();
+        var page = await browser.Open($"{lab.Link}");
+        await page.Shows("request-panel", "Send");
+        await page.ReloadAsync();
+        await page.Shows("request-panel", "Send");
+        await (await browser.Open((await lab.Pbm("live link")).Trim())).Shows("request-panel", "Send");
+        Assert.Equal(before, await Branches());
+
+        // A build that ends at once takes none of the steps, and must not cost any.
+        var file = Path.Combine(lab.Folder, "counter.cs");
+        await File.WriteAllTextAsync(file, Counter.Replace("Console.ReadKey();", "", StringComparison.Ordinal));
+        await lab.NextLine();
+        await File.WriteAllTextAsync(file, Counter.Replace("+=", "-=", StringComparison.Ordinal));
+        await lab.NextLine();
+        await Ask(api, "project", new { @do = "start-afresh" });
+        await lab.NextLine();
+        await page.Shows("project-banner", "Earlier branches (2)");
+        await page.Press("Earlier branches (2)");
+        await page.ClickAsync("dialog li:has-text('\"by\": 20') button");
+        await page.Shows("project-banner", "Earlier branches (1)");
+        Assert.Matches(@"sum +-20\n", await lab.Pbm("actor fields counter"));
+        Assert.Empty(browser.Errors);
+
+        async Task<string> Branches() => $"{(await Ask(api, "player", new { @do = "stay" }))["play"]!["saved"]!["branches"]}";
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task What_a_program_is_given_is_masked_in_the_page_and_the_console()
+    {
+        const string secret = "Key9Xc4Vb7Nm2Qa";
+        const string fields = $"""
+            private readonly string _given = Environment.GetEnvironmentVariable("API_KEY")!; // {secret}
+            private const string Password = "Literal7Hq2Zt5";
+            """;
+        const string handler = """{ Console.WriteLine($"with {_given}"); Sender.Tell(_given); }""";
+        var program = Counter.Replace("private int _sum;", fields, StringComparison.Ordinal)
+            .Replace("Sender.Tell(_sum += add.By)", handler, StringComparison.Ordinal);
+        await using var lab = await PlayedLab.StartWith("counter.cs", program, $"--env=API_KEY={secret}");
+        await lab.NextLine();
+        using var page = await lab.AsPage();
+        string[] shown =
+        [
+            await lab.Pbm("request ask /user/counter Add {}"), await lab.Pbm("actor fields counter"), await lab.Pbm("program output"),
+            $"{await Ask(page, "player", new { @do = "stay", actors = new { } })}",
+            $"{await Ask(page, "project", new { @do = "source", file = Path.Combine(lab.Folder, "counter.cs") })}",
+        ];
+        Assert.All(shown, text => Assert.Contains("***", text, StringComparison.Ordinal));
+        Assert.All(shown, text => Assert.DoesNotMatch($"{secret[..8]}|Literal7", text));
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task Terminated_waits_behind_a_held_message_of_its_actor()
+    {
+        await using var lab = await PlayedLab.StartWith("firm.cs", Workers);
+        await lab.NextLine();
+        await lab.Pbm("message hold Done");
+        await lab.Pbm("request ask /user/boss Hire {}");
+        await lab.Pbm("time wait 10s");
+        Assert.DoesNotContain("end,", await lab.Pbm("program output"), StringComparison.Ordinal);
+        await lab.Pbm("message release --all");
+        await lab.Pbm("time wait 1s");
+        Assert.Contains("report,end,", await lab.Pbm("program output"), StringComparison.Ordinal);
+        Assert.Matches("Whole Cluster +holds", await lab.Pbm("client finish"));
+    }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task A_counter_that_is_too_high_is_not_green()
+    {
+        await using var lab = await PlayedLab.Start($"{Apps.Verdicts}#CountsTwice");
+        await lab.NextLine();
+        await lab.Pbm("time wait 20s");
+        Assert.Matches("No Lost Writes .*counted twice", await lab.Pbm("live verdict", exit: 1));
+    }
+
     [ProgramFact("chromium", "chromium")]
     public async Task A_request_is_followed_to_its_line_and_sent_again_to_each_build()
     {

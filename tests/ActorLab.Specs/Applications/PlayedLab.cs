@@ -31,11 +31,11 @@ internal sealed class PlayedLab : IAsyncDisposable
     public static Task<PlayedLab> Start(params string[] arguments) => StartIn(LabProcess.NewFolder(), arguments);
 
     /// <summary>Plays a new file.</summary>
-    public static async Task<PlayedLab> StartWith(string file, string text)
+    public static async Task<PlayedLab> StartWith(string file, string text, params string[] more)
     {
         var folder = LabProcess.NewFolder();
         await File.WriteAllTextAsync(Path.Combine(folder, file), text);
-        return await StartIn(folder, [file]);
+        return await StartIn(folder, [file, .. more]);
     }
 
     private static async Task<PlayedLab> StartIn(string folder, string[] arguments)

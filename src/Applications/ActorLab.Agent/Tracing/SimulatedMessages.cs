@@ -143,10 +143,8 @@ internal sealed class SimulatedMessages : IRecordedHost
         _steps.Add(new OutgoingStep(step with { Source = source }, Packet: 0, IsNotice: false) { Promise = promise, Order = ++_log.Steps });
     }
 
-    /// <summary>Akka keeps the order from one actor to one other. Each Ask is a receiver of its own.</summary>
-    private string? LaneOf(Hop hop, string? promise) => _log.Holds is not null && hop.Is(HopTraits.Remote)
-        ? $"{Node} {hop.From.Id} {hop.To.Node} {hop.To.Path} {(hop.Is(HopTraits.Question) ? "" : promise)}"
-        : null;
+    private string? LaneOf(Hop hop, string? promise) =>
+        _log.Holds is not null && hop.Is(HopTraits.Remote) ? SimulatedPackets.LaneOf(hop, promise) : null;
 
     private void NoticeForPlayer(Hop hop, Act message)
     {

@@ -1,5 +1,5 @@
 // <project-banner> stands above the stage. It says what the lab is doing with the project, what went wrong, and what can be done about it.
-import { openSheet } from "../base/dialogs.js";
+import { closingButton, openSheet } from "../base/dialogs.js";
 import { button, make, put, say, update } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { tableOf } from "../run/branches.js";
@@ -28,7 +28,7 @@ export class ProjectBanner extends HTMLElement {
   }
 
   /** @param {import("./project-backend.js").Status} status */
-  #show({ progress, work, choices, trouble, servers, run, news, isBadNews, hasEarlier, hasOwnRunBehind }) {
+  #show({ progress, work, choices, trouble, servers, run, news, isBadNews, hasEarlier, earlierBranches, hasOwnRunBehind }) {
     const backend = this.#backend;
     say(this.#progress, progress && `${sentenceOf(progress).replace(/\.$/, "")}…`);
     say(this.#work, work && sentenceOf(work));
@@ -39,9 +39,12 @@ export class ProjectBanner extends HTMLElement {
       servers && button(`Give it the lab's private ${servers}`, () => backend.begin({ do: "add-servers" }), { class: "primary" }),
       trouble && make("span", { class: "hint" }, run > 0 && "The last run stays. ", "Saving a file builds it again."),
       trouble && button("Try again", () => backend.begin({ do: "start-afresh" }))));
-    update(this.#news, [news, isBadNews, hasEarlier, hasOwnRunBehind], () => (news || hasEarlier || hasOwnRunBehind)
+    const branches = earlierBranches.length;
+    const hasNews = news || hasEarlier || branches > 0 || hasOwnRunBehind;
+    update(this.#news, [news, isBadNews, hasEarlier, branches, hasOwnRunBehind], () => hasNews
       && make("div", { class: `line news ${isBadNews ? "trouble" : ""}` }, make("span", { role: "status" }, news),
         hasEarlier && button("Compare with the build before", () => this.#compare()),
+        branches > 0 && button(`Earlier branches (${branches})`, () => this.#listBranches()),
         hasOwnRunBehind && button("Back to your run", () => backend.begin({ do: "back-to-own-run" }))));
   }
 
@@ -51,6 +54,12 @@ export class ProjectBanner extends HTMLElement {
     const play = () => this.#backend.begin({ do: "choose", programs: boxes.filter(box => box.checked).map(box => box.value) });
     return make("fieldset", { class: "stack" }, make("legend", {}, "Which of these programs run together?"),
       boxes.map(box => make("label", {}, box, " ", box.value)), make("div", {}, button("Play these", play, { class: "primary" })));
+  }
+
+  #listBranches() {
+    const backend = this.#backend;
+    openSheet("Earlier branches", make("ul", { class: "stack earlier-branches" }, backend.status?.earlierBranches.map(({ id, steps }) =>
+      make("li", {}, make("pre", {}, steps.join("\n")), closingButton("Bring back", () => backend.begin({ do: "bring-back", id }))))));
   }
 
   async #compare() {

@@ -74,7 +74,7 @@
  * @typedef {{lines: RecordLine[]}} SearchReport
  * @typedef {{name: string, version: number, run: number, moves: number, progress?: string, trouble?: string, choices: string[],
  *   notes: string[], servers?: string, forms: RequestForm[], canKeep: boolean, news?: string, isBadNews: boolean, hasEarlier: boolean,
- *   work?: string, hasOwnRunBehind: boolean}} ProjectStatus
+ *   earlierBranches: EarlierBranch[], work?: string, hasOwnRunBehind: boolean}} ProjectStatus
  * @typedef {{name: string, life: "starting" | "running" | "silent" | "paused" | "down", isStale: boolean, view?: NodeSnapshot,
  *   isStandalone: boolean}} AkkaNode
  * @typedef {{path: string, phase: "running" | "unknown" | "handingOver" | "takingOver" | "missing" | "duplicated", homes: string[],
@@ -97,6 +97,7 @@
  * @typedef {{answered: number, lost: number, outageSeconds: number, summary?: string}} RequestTotals
  * @typedef {{at: number, text: string, hop: number, isTrouble: boolean, moment?: number, step?: number}} RecordLine
  * @typedef {{name: string, node: string, isRoute: boolean, target: string, kind: string, body: string}} RequestForm
+ * @typedef {{id: number, steps: string[]}} EarlierBranch
  * @typedef {{node: string, uid: number, at: number, settings: SettingsView, gossip: GossipView, hasEnded: boolean, isShuttingDown: boolean,
  *   joining?: JoinView, heartbeats: HeartbeatView[], resolver?: ResolverView, refused: RefusedPeer[], singletons: ManagerView[],
  *   proxies: ProxyView[], regions: RegionView[], coordinators: CoordinatorView[], openBreakers: string[], mailboxes: MailboxView[],

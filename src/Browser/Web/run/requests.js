@@ -53,6 +53,7 @@
  * @typedef {{do: "report"}} Report
  * @typedef {{do: "choose", programs?: string[]}} Choose
  * @typedef {{do: "start-afresh"}} StartAfresh
+ * @typedef {{do: "bring-back", id: number}} BringBack
  * @typedef {{do: "add-servers"}} AddServers
  * @typedef {{do: "keep"}} Keep
  * @typedef {{do: "find-bug", fromHere?: boolean}} FindBug
@@ -68,7 +69,8 @@
  * @typedef {Use | Open | TakeOver | Command | Next | Step | Back | Stay | Go | Branch | Take | Add | Reply | Read | Compare | Inspect |
  *   Draw | Schedule | Spec | Check | Valency | Hunt | Grade | Lesson | ReadLesson | Mask | MaskTexts | Compile | Diagnose | Analyze |
  *   Complete | Describe | Hover | NextMessage | PreviousMessage | GoToStep | GoInTrail | Search | Settings | Report} EngineRequest
- * @typedef {Choose | StartAfresh | AddServers | Keep | FindBug | Debug | StopWork | BackToOwnRun | CompareBuilds | Source} ProjectRequest
+ * @typedef {Choose | StartAfresh | BringBack | AddServers | Keep | FindBug | Debug | StopWork | BackToOwnRun | CompareBuilds | Source}
+ *   ProjectRequest
  */
 
 export {};

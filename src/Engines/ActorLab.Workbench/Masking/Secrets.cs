@@ -43,6 +43,11 @@ public sealed class Secrets(IEnumerable<string> given)
     /// <inheritdoc cref="MaskJson"/>
     public static string HideInJson(string json) => OfProcess?.MaskJson(json) ?? json;
 
+    /// <summary>For what the user works with: the application's own answers, such as a session's token, stay.</summary>
+    public static string HideGivenInJson(string json) => OfProcess is { _values.Given.Count: > 0 } secrets
+        ? MaskStrings(json, text => IsFileName(text) ? (string)text! : secrets.MaskGiven((string)text!))
+        : json;
+
     /// <summary>Masks first, because a cut can take away what marks a secret.</summary>
     public static string Shorten(string text, int most) => SafeText.Shorten(Hide(text), most);
 
@@ -76,10 +81,15 @@ public sealed class Secrets(IEnumerable<string> given)
     public string MaskGiven(string text) => MaskAt(text, _values.In(text));
 
     /// <summary>Masks each string of a JSON object as it reads without its escapes.</summary>
-    public string MaskJson(string json)
+    public string MaskJson(string json) => MaskStrings(json, MaskOf);
+
+    /// <summary>A page asks for a source by this name.</summary>
+    private static bool IsFileName(JsonNode text) => text.Parent is JsonObject && text.GetPropertyName() == "file";
+
+    private static string MaskStrings(string json, Func<JsonNode, string> mask)
     {
         var root = JsonNode.Parse(json)!;
-        var changes = StringsIn(root).Select(node => (Node: node, Old: (string)node!, New: MaskOf(node))).Where(one => one.New != one.Old)
+        var changes = StringsIn(root).Select(node => (Node: node, Old: (string)node!, New: mask(node))).Where(one => one.New != one.Old)
             .ToList();
         foreach (var (node, _, masked) in changes)
         {

@@ -38,6 +38,18 @@ internal static class AkkaPackets
 
     public static bool IsHandOverDone(ByteString packet) => packet.Length < HandOverBytes && packet.Span.IndexOf(HandOverDone) >= 0;
 
+    /// <summary>Whether it holds a system message. Only those have a number, which is payload.envelope.seq.</summary>
+    public static bool IsSystemMessage(ReadOnlyMemory<byte> bytes)
+    {
+        var packet = UnsafeByteOperations.UnsafeWrap(bytes);
+        return IsMessage(packet) && Find(packet, 1)?.ReadBytes() is { } payload && Find(payload, 2)?.ReadBytes() is { } envelope
+            && (Find(envelope, 5)?.ReadFixed64() ?? 0) != ulong.MaxValue;
+    }
+
+    /// <summary>Whether a system message tells of the end of the actor with this path.</summary>
+    public static bool IsEndOf(ReadOnlyMemory<byte> packet, string path) =>
+        packet.Span.IndexOf("DeathWatchNotification"u8) >= 0 && packet.Span.IndexOf(System.Text.Encoding.UTF8.GetBytes($"{path}#")) >= 0;
+
     private static bool IsPayload(ByteString packet) => WireFormat.GetTagFieldNumber(packet[0]) == 1;
 
     private static CodedInputStream? Find(ByteString message, int field)

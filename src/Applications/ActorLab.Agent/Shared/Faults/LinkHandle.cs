@@ -45,7 +45,7 @@ internal sealed class LinkHandle : AssociationHandle, IHandleEventListener
         {
             _links.Struck?.Invoke(packet.Payload.Memory, PacketFate.Cut);
         }
-        else if (_links.Postpones?.Invoke(packet.Payload.Memory, () => Receive(peer, packet)) != true)
+        else if (_links.Postpones?.Invoke(peer.Name, packet.Payload.Memory, () => Receive(peer, packet)) != true)
         {
             Receive(peer, packet);
         }

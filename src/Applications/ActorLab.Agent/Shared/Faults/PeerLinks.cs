@@ -25,7 +25,7 @@ public sealed class PeerLinks(string self, Dictionary<string, int> ports, Func<s
     public Action<string, ReadOnlyMemory<byte>>? Received { get; set; }
 
     /// <summary>Asked about each packet that arrives. If it says yes, the packet goes on only when the given action is called.</summary>
-    public Func<ReadOnlyMemory<byte>, Action, bool>? Postpones { get; set; }
+    public Func<string, ReadOnlyMemory<byte>, Action, bool>? Postpones { get; set; }
 
     /// <summary>Told each packet that a fault strikes.</summary>
     public Action<ReadOnlyMemory<byte>, PacketFate>? Struck { get; set; }
