@@ -18,7 +18,11 @@ public sealed class LabSpec : IAsyncDisposable
     private readonly TempFolder _folder;
     private readonly int _seed = SpecSeed.Next();
     private readonly Map<NodeId, SpecNode> _nodes;
+    private readonly StaticStateCheck? _statics;
     private FaultPlan _plan = FaultPlan.None;
+
+    /// <summary>False until the nodes are up, and after a script or a check has failed.</summary>
+    private bool _mayPass;
 
     private LabSpec(SpecOutput output, SpecOptions options)
     {
@@ -31,6 +35,9 @@ public sealed class LabSpec : IAsyncDisposable
         _folder = new TempFolder();
         Setup = options.IsScripted ? setup with { FeedDir = _folder.Path } : setup;
         Stores = options.IsPlain ? new SpecStores(_folder.Path) : null;
+
+        // A simulation has moved the static fields, and gives each run its own.
+        _statics = options.IsPlain && !SimulatedTests.IsInSimulation ? new StaticStateCheck(options) : null;
         Dice = new Random(_seed);
     }
 
@@ -65,6 +72,8 @@ public sealed class LabSpec : IAsyncDisposable
             await Task.WhenAll(spec._nodes.Values.Select(spec.Host));
             await spec.FormCluster();
             await spec.AwaitLinks();
+            spec._statics?.NoteStartUp();
+            spec._mayPass = true;
             spec.Say("spec", "all nodes are up");
             return spec;
         }
@@ -83,7 +92,8 @@ public sealed class LabSpec : IAsyncDisposable
 
     /// <summary>Runs different scripts on different nodes concurrently, with shared barriers. Completes when all have finished.</summary>
     /// <exception cref="SpecFailure">
-    /// A script failed. The message names the nodes, and the inner exception is the first failure. Or shard ids depend on the process.
+    /// A script failed. The message names the nodes, and the inner exception is the first failure. Or the nodes have relied on
+    /// being in one process, by their shard ids or a static field.
     /// </exception>
     /// <exception cref="InvalidOperationException">A node is given two scripts, or is already running one.</exception>
     public async Task Run(params Part[] parts)
@@ -100,6 +110,8 @@ public sealed class LabSpec : IAsyncDisposable
             (part, name) => Task.Run(() => Play(this[name], part.Script, barriers))));
         if (failures.OfType<Failed>().OrderBy(failure => failure.At).ToList() is [var first, ..] all)
         {
+            _mayPass = false;
+
             // Who failed first made the others fail, or not: all are told, the first is the cause.
             throw new SpecFailure(string.Join(Environment.NewLine, all.Select(failed => $"{failed.Node}: {failed.Cause.Message}")), first.Cause)
             {
@@ -107,10 +119,7 @@ public sealed class LabSpec : IAsyncDisposable
             };
         }
 
-        foreach (var node in Nodes)
-        {
-            ShardIdCheck.Require(node.System);
-        }
+        RequireSeparateNodes();
     }
 
     /// <summary>Cuts exactly these links, replacing any earlier cuts. Completes when every running node has applied them.</summary>
@@ -205,8 +214,41 @@ public sealed class LabSpec : IAsyncDisposable
     /// <summary>Writes a line to the test output.</summary>
     public void Say(string text) => Say("spec", text);
 
+    /// <summary>Stops the nodes.</summary>
+    /// <exception cref="SpecFailure">The nodes have relied on being in one process, by their shard ids or a static field.</exception>
     public async ValueTask DisposeAsync()
     {
+        try
+        {
+            if (_mayPass)
+            {
+                RequireSeparateNodes();
+            }
+        }
+        finally
+        {
+            await StopNodes();
+        }
+    }
+
+    internal void Say(NodeId node, string text) => Say(node.Name, text);
+
+    private void RequireSeparateNodes()
+    {
+        var mayPass = _mayPass;
+        _mayPass = false;
+        foreach (var node in Nodes)
+        {
+            ShardIdCheck.Require(node.System);
+        }
+
+        _statics?.Require();
+        _mayPass = mayPass;
+    }
+
+    private async Task StopNodes()
+    {
+        _mayPass = false;
         try
         {
             await Task.WhenAll(Nodes.ToList().Select(node => NodeStart.Crash(node.End()))).WaitAsync(TimeSpan.FromSeconds(20));
@@ -217,8 +259,6 @@ public sealed class LabSpec : IAsyncDisposable
             _folder.Dispose();
         }
     }
-
-    internal void Say(NodeId node, string text) => Say(node.Name, text);
 
     private void Say(string who, string text) => _output.Line(who, text);
 
@@ -274,6 +314,7 @@ public sealed class LabSpec : IAsyncDisposable
             TokenFile = "",
         };
         var boot = NodeStart.Open(_options, config, _output.For(name), Stores);
+        _statics?.Watch(name, boot.System);
         this[name].Address = NodeStart.AddressOf(boot.System);
         this[name].Begin(boot);
     }

@@ -80,6 +80,7 @@ public static class SpecHocon
         var merged = Merge(
         [
             "akka.coordinated-shutdown.exit-clr = off", // The process is the test runner's.
+            "akka.actor.telemetry.enabled = on", // StaticStateCheck learns from it which actors have run.
             stores?.Snapshots(own, node!.Value, hasApplication: isOfApplication),
             own,
             PlainActors.Network(port),

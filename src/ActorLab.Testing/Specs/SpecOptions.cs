@@ -62,6 +62,12 @@ public sealed record SpecOptions
     /// <summary>Whether a script's <c>Tell</c> has the node's test actor as its sender, as in Akka's specs.</summary>
     public bool ImplicitSender { get; init; }
 
+    /// <summary>
+    /// Static fields that the nodes may share although the application changes and reads them, as in <c>["Prices.Cache"]</c>. Any other
+    /// such field fails the spec, because real nodes would each have their own.
+    /// </summary>
+    public IReadOnlyList<string> HarmlessStatics { get; init; } = [];
+
     internal bool HasApplication => ConfigureAkka is not null || ConfigureHost is not null;
 
     /// <summary>

@@ -51,6 +51,9 @@ public sealed class PlainSettingsSpecs(ITestOutputHelper output)
         "akka.actor.serialization-bindings.ActorLab.Cluster.LinkProbe+Ping, ActorLab.Cluster",
         "akka.actor.serializers.actorlab-wire",
 
+        // The check of static fields, which must know the actors of each node.
+        "akka.actor.telemetry.enabled",
+
         // The stores.
         "akka.cluster.distributed-data.durable.lmdb.dir",
         "akka.cluster.distributed-data.durable.store-actor-class",

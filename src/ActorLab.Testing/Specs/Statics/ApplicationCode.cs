@@ -1,0 +1,101 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+using System.Reflection.Emit;
+using System.Text.Json.Nodes;
+using Akka.Actor;
+
+namespace ActorLab.Testing;
+
+/// <summary>Finds the application's methods that an actor or a start-up function may call. Packages are not the application's.</summary>
+internal sealed class ApplicationCode
+{
+    public const BindingFlags DeclaredInstance =
+        BindingFlags.DeclaredOnly | BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
+
+    /// <summary>A generic method that calls itself with ever larger types has no end.</summary>
+    private const int MaxMethods = 50_000;
+
+    private static readonly HashSet<string> ProjectFiles = ReadProjectFiles();
+    private static readonly ConcurrentDictionary<Assembly, bool> IsOwn = [];
+
+    private readonly Dictionary<MethodBase, MethodBase[]> _callees = [];
+
+    public static bool Owns(Type? type) => type is { HasElementType: false } && IsOwn.GetOrAdd(type.Assembly, assembly =>
+        HasSpecs(assembly)
+        || (ProjectFiles.Contains(assembly.ManifestModule.ScopeName)
+            && !assembly.FullName!.StartsWith("ActorLab.", StringComparison.Ordinal)));
+
+    public static bool HasSpecs(Assembly assembly) =>
+        assembly.GetReferencedAssemblies().Any(name => name.Name == typeof(LabSpec).Assembly.GetName().Name);
+
+    /// <summary>The type and its base classes, as far as they are the application's.</summary>
+    public static IEnumerable<Type> WithBases(Type? type) => Owns(type) ? WithBases(type!.BaseType).Prepend(type) : [];
+
+    public HashSet<MethodBase> ReachedFrom(IEnumerable<Type> actors) => ReachedFrom(actors.SelectMany(EntriesOf));
+
+    public HashSet<MethodBase> ReachedFrom(IEnumerable<MethodBase> entries)
+    {
+        var reached = new HashSet<MethodBase>();
+        var open = new Queue<MethodBase>(entries);
+        while (reached.Count < MaxMethods && open.TryDequeue(out var method))
+        {
+            if (!Owns(method.DeclaringType) || !reached.Add(method))
+            {
+                continue;
+            }
+
+            if (!_callees.TryGetValue(method, out var callees))
+            {
+                callees = _callees[method] = [.. Instruction.AllOf(method).SelectMany(CalleesOf)];
+            }
+
+            foreach (var callee in callees)
+            {
+                open.Enqueue(callee);
+            }
+        }
+
+        return reached;
+    }
+
+    /// <summary>Another actor's code counts only on the nodes where that actor starts.</summary>
+    private static IEnumerable<MethodBase> CalleesOf(Instruction instruction) => instruction.Member switch
+    {
+        ConstructorInfo { DeclaringType: var type } when instruction.Code == OpCodes.Newobj => IsActor(type!) ? [] : EntriesOf(type!),
+        MethodInfo { IsGenericMethod: true } method when !Owns(method.DeclaringType) =>
+            method.GetGenericArguments().Where(type => !IsActor(type)).SelectMany(type => EntriesOf(type, IsRegistration(method))),
+        MethodBase method => [method],
+
+        // The object in a static field may be known only by its interface.
+        FieldInfo { IsStatic: true, DeclaringType.TypeInitializer: { } initializer } when Owns(initializer.DeclaringType) =>
+            Instruction.AllOf(initializer).Where(step => step.Code == OpCodes.Newobj).SelectMany(CalleesOf),
+        _ => [],
+    };
+
+    private static IEnumerable<MethodBase> EntriesOf(Type type) => EntriesOf(type, isService: false);
+
+    /// <summary>The methods that run without a call by name. A script may call any method of a service, as a web request would.</summary>
+    private static IEnumerable<MethodBase> EntriesOf(Type type, bool isService) =>
+        from part in WithBases(type)
+        from method in part.GetMembers(DeclaredInstance).OfType<MethodBase>()
+        where method.IsConstructor || method.IsVirtual || (isService && method is { IsPublic: true, IsSpecialName: false })
+        select method;
+
+    private static bool IsActor(Type type) => type.IsAssignableTo(typeof(ActorBase));
+
+    private static bool IsRegistration(MethodInfo method) => method.DeclaringType?.Namespace == "Microsoft.Extensions.DependencyInjection";
+
+    /// <summary>The test project's <c>deps.json</c> says which assemblies come from projects, and which from packages.</summary>
+    private static HashSet<string> ReadProjectFiles() =>
+    [
+        .. from path in (AppContext.GetData("APP_CONTEXT_DEPS_FILES") as string ?? "").Split(';').Where(File.Exists)
+           let file = JsonNode.Parse(File.ReadAllText(path))!
+           from target in file["targets"]?.AsObject() ?? []
+           from library in target.Value!.AsObject()
+           where (string?)file["libraries"]?[library.Key]?["type"] != "package"
+           from assembly in library.Value!["runtime"]?.AsObject() ?? []
+           where !library.Key.StartsWith("Microsoft.", StringComparison.Ordinal)
+               && !library.Key.StartsWith("runtimepack.", StringComparison.Ordinal)
+           select Path.GetFileName(assembly.Key),
+    ];
+}

@@ -1,0 +1,121 @@
+using System.Collections;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using Akka.Actor;
+
+namespace ActorLab.Testing;
+
+/// <summary>
+/// What a static field holds at one moment, as a hash for itself and for each field of the application's objects in it. Null, zero and an
+/// empty collection have the hash 0. So does a library's object, such as a logger or a <c>Random</c>, whose insides are not state.
+/// </summary>
+internal sealed class FieldContents
+{
+    private const int MaxDepth = 50;
+
+    private readonly Dictionary<FieldInfo, int> _hashes = [];
+    private readonly HashSet<object> _seen = new(ReferenceEqualityComparer.Instance);
+
+    /// <summary>The fields that hold an actor, an actor system or services, which belong to one node whenever they were put there.</summary>
+    private readonly HashSet<FieldInfo> _withPartOfNode = [];
+
+    public static FieldContents Empty { get; } = new();
+
+    public static FieldContents Of(FieldInfo field)
+    {
+        var contents = new FieldContents();
+        try
+        {
+            contents.Add(field, owner: null, depth: 0);
+        }
+        catch (Exception error) when (error is TargetInvocationException or TypeInitializationException)
+        {
+            return Empty; // The application cannot read the field either.
+        }
+
+        return contents;
+    }
+
+    /// <summary>Whether it is a library's type that holds values for the application, as a dictionary does.</summary>
+    public static bool IsContainer(Type type) => IsLazy(type) || IsBox(type)
+        || (type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable)) && type.Namespace?.Split('.')[0] == "System")
+        || type.IsArray;
+
+    public static bool IsLazy(Type type) => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(Lazy<>);
+
+    /// <summary>The fields that the application has declared for an object of this type.</summary>
+    public static IEnumerable<FieldInfo> FieldsOf(Type type) =>
+        ApplicationCode.WithBases(type).SelectMany(part => part.GetFields(ApplicationCode.DeclaredInstance));
+
+    public bool HasStateSince(FieldContents first, FieldUses uses) => _hashes.Keys.Union(first._hashes.Keys)
+        .Where(field => _hashes.GetValueOrDefault(field) != first._hashes.GetValueOrDefault(field))
+        .Union(_withPartOfNode)
+        .Any(uses.HoldsState);
+
+    /// <summary>Akka's <c>AtomicCounter</c> and its relatives.</summary>
+    private static bool IsBox(Type type) => type.Namespace?.Split('.')[0] == "Akka" && type.Name.StartsWith("Atomic", StringComparison.Ordinal);
+
+    private static int InOrder(IEnumerable<int> hashes) => hashes.Aggregate(0, (all, hash) => unchecked((all * 31) + hash));
+
+    private int Add(FieldInfo field, object? owner, int depth)
+    {
+        var hash = HashOf(field.GetValue(owner), field, depth + 1);
+        _hashes[field] = unchecked(_hashes.GetValueOrDefault(field) + hash);
+        return hash;
+    }
+
+    private int HashOf(object? value, FieldInfo field, int depth)
+    {
+        switch (value)
+        {
+            case ActorSystem or ActorBase or ActorRefWithCell or Akka.Remote.RemoteActorRef or IServiceProvider:
+                _withPartOfNode.Add(field);
+                return RuntimeHelpers.GetHashCode(value);
+            case string or AkkaAddress:
+                return value.GetHashCode();
+            case null:
+            case not null when depth > MaxDepth || !_seen.Add(value):
+                return 0;
+        }
+
+        var type = value.GetType();
+        if (IsLazy(type))
+        {
+            return Property("IsValueCreated") is true ? Inner(Property("Value")) : 0;
+        }
+
+        return value switch
+        {
+            IDictionary when type.GenericTypeArguments is [var key, _] && key.IsAssignableTo(typeof(ActorSystem)) => 0, // one entry a node
+            _ when type.Name == typeof(KeyValuePair<,>).Name => InOrder([Inner(Property("Key")), Inner(Property("Value"))]),
+            ITuple tuple => InOrder(Enumerable.Range(0, tuple.Length).Select(index => Inner(tuple[index]))),
+            _ when type.IsEnum => value.GetHashCode(),
+            _ when ApplicationCode.Owns(type) => InOrder(FieldsOf(type).Select(part => Add(part, value, depth))),
+            _ when IsBox(type) => Inner(Property("Value") ?? Property("Current")),
+            IEnumerable items when IsCollection(type) => InOrder(ItemsOf(items).Select(item => HashCode.Combine(Inner(item)))),
+            ValueType and IFormattable => value.GetHashCode(),
+            true => 1,
+            _ => 0,
+        };
+
+        int Inner(object? inner) => HashOf(inner, field, depth + 1);
+
+        object? Property(string name) => type.GetProperty(name)?.GetValue(value);
+    }
+
+    /// <summary>Going through any other sequence, such as a query, would run the application's code.</summary>
+    private static bool IsCollection(Type type) =>
+        type.IsArray || type.Namespace?.StartsWith("System.Collections", StringComparison.Ordinal) == true;
+
+    private static List<object?> ItemsOf(IEnumerable items)
+    {
+        try
+        {
+            return [.. items.Cast<object?>()];
+        }
+        catch (Exception error) when (error is InvalidOperationException or ArgumentException)
+        {
+            return [Guid.NewGuid()]; // It is changing right now.
+        }
+    }
+}

@@ -1,0 +1,205 @@
+using System.Reflection;
+using System.Reflection.Emit;
+using System.Runtime.CompilerServices;
+
+namespace ActorLab.Testing;
+
+/// <summary>
+/// Reads from some methods what they do with each field. A field holds state if they both change it and read it. A metric is only
+/// changed, and a table is only read. Filling a cache with a function of its key is no change, because each node would do the same.
+/// </summary>
+internal sealed class FieldUses(MethodBase[] methods)
+{
+    private static readonly string[] Readers =
+        ["get_", "Contains", "TryGetValue", "GetValueOrDefault", "GetEnumerator", "ToString", "ToArray", "IndexOf", "Read"];
+
+    private static readonly string[] Writers =
+        ["set_", "Add", "TryAdd", "Enqueue", "Push", "Increment", "Decrement", "Exchange", "Write", "Clear", "Remove"];
+
+    private static readonly Type[] SourcesOfChance =
+        [typeof(Guid), typeof(Random), typeof(DateTime), typeof(DateTimeOffset), typeof(TimeProvider), typeof(Interlocked)];
+
+    private readonly ILookup<MemberInfo?, Instruction> _uses = methods.SelectMany(Instruction.AllOf).ToLookup(step => step.Member);
+
+    [Flags]
+    private enum Use
+    {
+        None = 0,
+        Reads = 1,
+        Changes = 2,
+
+        /// <summary>Its new value is computed from its old one.</summary>
+        Counts = 4,
+    }
+
+    public IEnumerable<MethodBase> MethodsWith(FieldInfo field) => _uses[field].Select(step => step.Method);
+
+    public bool HoldsState(FieldInfo field) => UseOf(field).HasFlag(Use.Reads | Use.Changes);
+
+    /// <summary>Whether it is a counter without a first value. Anything but zero in it then shows a change.</summary>
+    public bool CountsFromZero(FieldInfo field) => field.FieldType.IsPrimitive && UseOf(field).HasFlag(Use.Counts)
+        && (field.DeclaringType!.TypeInitializer is not { } initializer || Instruction.AllOf(initializer).All(step => step.Member != field));
+
+    /// <summary>The application's static fields that hold state, or objects with state.</summary>
+    public List<FieldInfo> SuspectStatics()
+    {
+        var fields = _uses.Select(use => use.Key).OfType<FieldInfo>().Where(field => ApplicationCode.Owns(field.DeclaringType)).ToList();
+        var holders = fields.Where(field => !field.IsStatic && HoldsState(field)).Select(field => field.DeclaringType!).ToHashSet();
+        return fields.FindAll(field => field.IsStatic && IsApplications(field) && (HoldsState(field) || MayHold(field.FieldType, [])));
+
+        bool MayHold(Type type, HashSet<Type> seen) => seen.Count < 1000 && seen.Add(type)
+            && ((ApplicationCode.Owns(type) && holders.Any(holder => holder.IsAssignableTo(type) || type.IsAssignableTo(holder)))
+                || PartsOf(type).Any(part => MayHold(part, seen)));
+
+        static IEnumerable<Type> PartsOf(Type type) =>
+            type.HasElementType ? [type.GetElementType()!] : type.GenericTypeArguments.Concat(FieldContents.FieldsOf(type).Select(TypeOf));
+
+        static Type TypeOf(FieldInfo field) => field.FieldType;
+    }
+
+    /// <summary>Whether the field is not the compiler's, a thread's or a test class's.</summary>
+    private static bool IsApplications(FieldInfo field) =>
+        field.DeclaringType is { ContainsGenericParameters: false } type
+        && !type.IsDefined(typeof(CompilerGeneratedAttribute))
+        && !field.IsDefined(typeof(ThreadStaticAttribute))
+        && !type.IsAssignableTo(typeof(MultiNodeLabSpec))
+        && !type.GetMethods().Any(method => method.IsDefined(typeof(FactAttribute)));
+
+    private static bool IsStore(Instruction step) => step.Is("stsfld", "stfld");
+
+    private static bool IsNamed(MemberInfo callee, string[] names) =>
+        names.Any(name => callee.Name.StartsWith(name, StringComparison.Ordinal));
+
+    private static bool IsChance(Instruction step) => step.Member is MethodInfo callee && SourcesOfChance.Contains(callee.DeclaringType);
+
+    private Use UseOf(FieldInfo field)
+    {
+        var all = Use.None;
+        foreach (var step in _uses[field])
+        {
+            if (!field.IsStatic && step.Method.IsConstructor && step.Method.DeclaringType == field.DeclaringType)
+            {
+                continue;
+            }
+
+            if (IsStore(step))
+            {
+                all |= IsInitialization(step) ? Use.None : Use.Changes;
+                continue;
+            }
+
+            // A loaded number is a copy, and the application's own objects change only through their fields.
+            var use = Follow(step, field, []);
+            var canChange = step.Is("ldsflda", "ldflda") || FieldContents.IsContainer(field.FieldType);
+            all |= canChange ? use : use & ~Use.Changes;
+        }
+
+        return all;
+    }
+
+    /// <summary>What happens to the value that an instruction pushes, through variables, other fields and returns.</summary>
+    private Use Follow(Instruction source, FieldInfo field, HashSet<(Instruction, int)> seen, int above = 0)
+    {
+        if (!seen.Add((source, above)) || source.Consumer(above) is not var (step, isFirst))
+        {
+            return Use.None;
+        }
+
+        return step switch
+        {
+            _ when step.Is("pop") || step.Member?.DeclaringType == typeof(Monitor) => Use.None,
+            _ when step.Is("dup") => Follow(step, field, seen) | Follow(step, field, seen, above: 1),
+            _ when step.Is("add", "sub", "conv", "castclass", "isinst") => Follow(step, field, seen),
+            _ when step.Is("stloc") => FollowAll(Instruction.AllOf(step.Method).Where(load => load.Is("ldloc") && load.Number == step.Number)),
+            _ when step.Is("ret") => FollowAll(_uses[step.Method]) | (IsPlainGetter(step.Method) ? Use.None : Use.Reads),
+            _ when step.Is("stelem", "stind") => isFirst ? Use.Changes : Use.Reads,
+            _ when step.Is("ldelema") => Use.Reads | Use.Changes,
+            _ when IsStore(step) && step.Member == field => Use.Counts,
+            _ when IsStore(step) => Use.Reads | FollowAll(_uses[step.Member]),
+            { Member: MethodBase callee } => UseByCall(step, callee, isFirst, field, seen),
+            _ => Use.Reads,
+        };
+
+        Use FollowAll(IEnumerable<Instruction> loads) => loads.Aggregate(Use.None, (all, load) => all | Follow(load, field, seen));
+
+        static bool IsPlainGetter(MethodBase method) => method is { IsSpecialName: true, IsVirtual: false };
+    }
+
+    private Use UseByCall(Instruction call, MethodBase callee, bool isFirst, FieldInfo field, HashSet<(Instruction, int)> seen)
+    {
+        if (callee.Name is "op_Addition" or "op_Increment" || (callee.Name == "get_Value" && FieldContents.IsLazy(callee.DeclaringType!)))
+        {
+            return Follow(call, field, seen);
+        }
+
+        if (ApplicationCode.Owns(callee.DeclaringType))
+        {
+            return Use.Reads | Use.Changes;
+        }
+
+        if (!isFirst || callee.DeclaringType == typeof(Enumerable) || IsNamed(callee, Readers) || FillsCache(call, callee))
+        {
+            return Use.Reads;
+        }
+
+        var isAnswerUsed = !IsNamed(callee, Writers) || Follow(call, field, seen) != Use.None;
+        var counts = callee.DeclaringType == typeof(Interlocked) && callee.Name is "Increment" or "Decrement" or "Add";
+        return Use.Changes | (isAnswerUsed ? Use.Reads : Use.None) | (counts ? Use.Counts : Use.None);
+    }
+
+    /// <summary>Recognises <c>new T { X = x }</c>, and <c>X ??= value</c> where the value depends on no argument and no chance.</summary>
+    private static bool IsInitialization(Instruction store)
+    {
+        var before = Instruction.AllOf(store.Method)[..store.Index];
+        if (store.Is("stfld") && before.Any(step => step.Code == OpCodes.Newobj && IsInitializedBy(step, store)))
+        {
+            return true;
+        }
+
+        var test = Array.FindLastIndex(before, step => step.Member == store.Member && !IsStore(step));
+        return test >= 0
+            && before[(test + 1)..] is [var next, .. var rest]
+            && next.Is("dup", "brtrue", "ldnull")
+            && !((FieldInfo)store.Member!).FieldType.IsValueType
+            && rest.Prepend(next).Any(step => step.Code.FlowControl == FlowControl.Cond_Branch && step.Number > store.Offset)
+            && !rest.Any(step => step.Is("ldarg") || IsChance(step));
+
+        // The new object stays on the stack, and each member of its initializer takes a copy.
+        static bool IsInitializedBy(Instruction source, Instruction store, int above = 0) =>
+            source.Consumer(above) is var (copy, _) && copy.Is("dup") && copy.Index > source.Index
+            && (copy.Consumer()?.Step == store || IsInitializedBy(copy, store, above: 1));
+    }
+
+    /// <summary>
+    /// Recognises <c>GetOrAdd</c> with a function that sees only the key, and a function of one key that stores its result only if
+    /// <c>TryGetValue</c> has found none. A dictionary of collections is no cache, because its values can change.
+    /// </summary>
+    private static bool FillsCache(Instruction call, MethodBase callee)
+    {
+        if (callee.DeclaringType!.GenericTypeArguments is not [var key, var value]
+            || (FieldContents.IsContainer(value) && !value.IsArray && !IsReadOnly(value)))
+        {
+            return false;
+        }
+
+        var body = Instruction.AllOf(call.Method);
+        if (callee.Name == "GetOrAdd")
+        {
+            return callee.GetParameters() is [_, var factory] && factory.ParameterType != value
+                && body[..call.Index].LastOrDefault(step => step.Is("ldftn"))?.Member is MethodBase function
+                && (function.IsStatic || !FieldContents.FieldsOf(function.DeclaringType!).Any())
+                && !Instruction.AllOf(function).Any(IsChance);
+        }
+
+        var lookUp = Array.FindLastIndex(body[..call.Index], step => step.Member?.Name == "TryGetValue");
+        return lookUp >= 0
+            && call.Method is MethodInfo method && method.ReturnType == value
+            && method.GetParameters() is [var parameter] && parameter.ParameterType == key
+            && body.Count(step => step.Member?.DeclaringType == callee.DeclaringType && IsNamed(step.Member, Writers)) == 1
+            && body[lookUp..call.Index].Any(step => step.Is("ret") || (step.IsJump && step.Number > call.Offset))
+            && !body.Any(IsChance);
+
+        static bool IsReadOnly(Type type) => type.Namespace is "System.Collections.Immutable" or "System.Collections.Frozen"
+            || type.Name.Contains("ReadOnly", StringComparison.Ordinal) || FieldContents.IsLazy(type);
+    }
+}

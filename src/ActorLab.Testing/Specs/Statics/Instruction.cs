@@ -1,0 +1,111 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+using System.Reflection.Emit;
+using System.Runtime.CompilerServices;
+
+namespace ActorLab.Testing;
+
+/// <summary>One instruction of a loaded method.</summary>
+/// <param name="Method">The method that has it.</param>
+/// <param name="Index">Its place in that method.</param>
+/// <param name="Offset">The same in bytes.</param>
+/// <param name="Code">What it does.</param>
+/// <param name="Number">The offset to which it jumps, or the local variable that it uses.</param>
+/// <param name="Member">The field or method that it uses. A call of an automatic property's setter has that property's field.</param>
+internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpCode Code, int Number, MemberInfo? Member)
+{
+    private static readonly Dictionary<short, OpCode> Codes =
+        typeof(OpCodes).GetFields().Select(field => (OpCode)field.GetValue(null)!).ToDictionary(code => code.Value);
+
+    private static readonly ConcurrentDictionary<MethodBase, Instruction[]> Bodies = [];
+
+    public bool IsJump => Code.OperandType is OperandType.InlineBrTarget or OperandType.ShortInlineBrTarget;
+
+    private int Pops => Member switch
+    {
+        MethodBase callee when Code.FlowControl == FlowControl.Call =>
+            callee.GetParameters().Length + (callee.IsStatic || Code == OpCodes.Newobj ? 0 : 1),
+        _ => Code.StackBehaviourPop == StackBehaviour.Pop0 ? 0 : $"{Code.StackBehaviourPop}".Split('_').Length,
+    };
+
+    private int Pushes => Code.StackBehaviourPush switch
+    {
+        StackBehaviour.Push0 => 0,
+        StackBehaviour.Push1_push1 => 2,
+        StackBehaviour.Varpush when (Member as MethodInfo)?.ReturnType == typeof(void) => 0,
+        _ => 1,
+    };
+
+    public static Instruction[] AllOf(MethodBase method) => Bodies.GetOrAdd(method, _ => [.. Read(method)]);
+
+    /// <summary>Whether its name begins with one of these, as <c>ldloc.s</c> begins with <c>ldloc</c>.</summary>
+    public bool Is(params string[] names) => names.Any(name => Code.Name!.StartsWith(name, StringComparison.Ordinal));
+
+    /// <summary>The instruction that takes the value which this one pushes, and whether the value is its first operand.</summary>
+    /// <param name="above">How many values this one pushes above that value.</param>
+    /// <returns>Null if this one pushes nothing, or if nothing takes the value.</returns>
+    public (Instruction Step, bool IsFirst)? Consumer(int above = 0)
+    {
+        var body = AllOf(Method);
+        var step = this;
+
+        // Every path has the same depth of stack, so one path is enough.
+        for (var count = 0; Pushes > 0 && count < body.Length && step.Index + 1 < body.Length; count++)
+        {
+            step = step.Code.FlowControl == FlowControl.Branch ? body.First(next => next.Offset == step.Number) : body[step.Index + 1];
+            if (step.Pops > above)
+            {
+                return (step, step.Pops == above + 1);
+            }
+
+            above += step.Pushes - step.Pops;
+        }
+
+        return null;
+    }
+
+    private static IEnumerable<Instruction> Read(MethodBase method)
+    {
+        var bytes = method.GetMethodBody()?.GetILAsByteArray() ?? [];
+        for (int offset = 0, index = 0; offset < bytes.Length; index++)
+        {
+            var code = Codes[bytes[offset] == 0xFE ? (short)(0xFE00 | bytes[offset + 1]) : bytes[offset]];
+            var at = offset + code.Size;
+            var (size, number) = code.OperandType switch
+            {
+                OperandType.InlineNone => (0, code.Name![^1] - '0'), // as in ldloc.2
+                OperandType.ShortInlineBrTarget => (1, at + 1 + (sbyte)bytes[at]),
+                OperandType.InlineBrTarget => (4, at + 4 + BitConverter.ToInt32(bytes, at)),
+                OperandType.ShortInlineI or OperandType.ShortInlineVar => (1, bytes[at]),
+                OperandType.InlineVar => (2, BitConverter.ToUInt16(bytes, at)),
+                OperandType.InlineI8 or OperandType.InlineR => (8, 0),
+                OperandType.InlineSwitch => (4 + (4 * BitConverter.ToInt32(bytes, at)), 0),
+                _ => (4, BitConverter.ToInt32(bytes, at)),
+            };
+            var member = code.OperandType is OperandType.InlineField or OperandType.InlineMethod ? Resolve(method, number) : null;
+            yield return FieldSetBy(member) is { } field && code.FlowControl == FlowControl.Call
+                ? new(method, index, offset, field.IsStatic ? OpCodes.Stsfld : OpCodes.Stfld, number, field)
+                : new(method, index, offset, code, number, member);
+            offset = at + size;
+        }
+    }
+
+    private static FieldInfo? FieldSetBy(MemberInfo? member) =>
+        member is MethodInfo { IsSpecialName: true, Name: ['s', 'e', 't', '_', .. var property] }
+        && member.IsDefined(typeof(CompilerGeneratedAttribute))
+            ? member.DeclaringType!.GetField($"<{property}>k__BackingField", ApplicationCode.DeclaredInstance | BindingFlags.Static)
+            : null;
+
+    private static MemberInfo? Resolve(MethodBase method, int token)
+    {
+        try
+        {
+            return method.Module.ResolveMember(
+                token, method.DeclaringType!.GetGenericArguments(), method.IsGenericMethod ? method.GetGenericArguments() : null);
+        }
+        catch (Exception error) when (error is ArgumentException or IOException or TypeLoadException or MissingMemberException)
+        {
+            return null; // Code whose library is missing cannot run either.
+        }
+    }
+}

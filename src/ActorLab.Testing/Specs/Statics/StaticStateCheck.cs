@@ -1,0 +1,126 @@
+using System.Reflection;
+using ActorLab.Core;
+using Akka.Actor;
+
+namespace ActorLab.Testing;
+
+/// <summary>
+/// The nodes of a spec are in one process, so they share static fields, and a crash does not empty them. This fails a spec that may owe
+/// its result to that. It needs three facts about a field: the application's code ran on two nodes, or on two starts of one
+/// (<see cref="ApplicationCode"/>); that code changes the field and reads it (<see cref="FieldUses"/>); and the field's contents have
+/// changed during the spec (<see cref="FieldContents"/>).
+/// </summary>
+internal sealed class StaticStateCheck(SpecOptions options)
+{
+    private readonly Lock _gate = new();
+    private readonly ApplicationCode _code = new();
+    private readonly List<Start> _starts = [];
+    private readonly HashSet<Type> _actors = [];
+    private readonly Dictionary<FieldInfo, FieldContents> _firstContents = [];
+
+    /// <summary>Notes which actors run in a new actor system.</summary>
+    public void Watch(NodeId node, ActorSystem system)
+    {
+        var start = new Start(this, node);
+        lock (_gate)
+        {
+            _starts.Add(start);
+        }
+
+        system.EventStream.Subscribe(start, typeof(ActorStarted));
+    }
+
+    /// <summary>Notes the contents of the fields that the start-up code uses. Settings that it has put there are no change.</summary>
+    public void NoteStartUp()
+    {
+        lock (_gate)
+        {
+            NoteContents(StartUpCode());
+        }
+    }
+
+    /// <exception cref="SpecFailure">Several nodes, or several starts of one, have shared state in a static field.</exception>
+    public void Require()
+    {
+        lock (_gate)
+        {
+            var startUp = StartUpCode();
+            var codeOf = _starts.ToDictionary(start => start, start => _code.ReachedFrom(start.Actors).Union(startUp).ToList());
+            var uses = new FieldUses([.. codeOf.Values.SelectMany(code => code).Distinct()]);
+            foreach (var (field, first) in _firstContents.Where(pair => !IsHarmless(pair.Key)).OrderBy(pair => NameOf(pair.Key)))
+            {
+                var users = _starts.Where(start => codeOf[start].Any(uses.MethodsWith(field).Contains)).ToList();
+                if (users.Count > 1 && FieldContents.Of(field).HasStateSince(first, uses))
+                {
+                    throw Failure(field, users.Select(start => start.Node).ToSet());
+                }
+            }
+        }
+    }
+
+    private static SpecFailure Failure(FieldInfo field, Set<NodeId> nodes)
+    {
+        var users = nodes.Count == 1 ? $"Several starts of {nodes[0]}" : $"The nodes {string.Join(", ", nodes)}";
+        return new SpecFailure(
+            $"{users} have shared the static field {NameOf(field)}, which the application changes and reads. A real node has its own, "
+            + "and loses it in a crash, so this spec proves nothing. Keep that state in an actor, a journal or a service of the node. "
+            + "If no result depends on it, or it stands for a database, add "
+            + $"{nameof(SpecOptions.HarmlessStatics)} = [\"{NameOf(field)}\"] to the SpecOptions.");
+    }
+
+    /// <summary>As in the source: <c>Bank.Balances</c>, also for a property's hidden field and in a generic type.</summary>
+    private static string NameOf(FieldInfo field) =>
+        $"{field.DeclaringType!.Name.Split('`')[0]}.{field.Name.TrimStart('<').Split('>')[0]}";
+
+    /// <summary>If the application's actors are all elsewhere, the test project has only test doubles and instruments.</summary>
+    private bool IsHarmless(FieldInfo field) => options.HarmlessStatics.Contains(NameOf(field))
+        || (ApplicationCode.HasSpecs(field.Module.Assembly) && !_actors.Any(actor => actor.Assembly == field.Module.Assembly));
+
+    private HashSet<MethodBase> StartUpCode() =>
+        _code.ReachedFrom(new Delegate?[] { options.Actors, options.ConfigureAkka, options.ConfigureHost }
+            .SelectMany(code => code?.GetInvocationList() ?? []).Select(code => code.Method));
+
+    private void NoteActor(Start start, Type actor)
+    {
+        lock (_gate)
+        {
+            start.Actors.Add(actor);
+            if (_actors.Add(actor))
+            {
+                NoteContents(_code.ReachedFrom(_actors));
+            }
+        }
+    }
+
+    /// <summary>Reading a field runs its type's static constructor, so only fields that may hold state are read.</summary>
+    private void NoteContents(HashSet<MethodBase> code)
+    {
+        var uses = new FieldUses([.. code.Union(_code.ReachedFrom(_actors))]);
+        foreach (var field in uses.SuspectStatics().Where(field => !_firstContents.ContainsKey(field) && !IsHarmless(field)))
+        {
+            _firstContents[field] = uses.CountsFromZero(field) ? FieldContents.Empty : FieldContents.Of(field);
+        }
+    }
+
+    /// <summary>One start of a node. Akka calls it on the thread of each new actor, before that actor gets a message.</summary>
+    private sealed class Start(StaticStateCheck check, NodeId node) : MinimalActorRef
+    {
+        public NodeId Node => node;
+
+        public HashSet<Type> Actors { get; } = [];
+
+        public override ActorPath Path { get; } = new RootActorPath(AkkaAddress.AllSystems) / $"starts-{Guid.NewGuid()}";
+
+        public override IActorRefProvider Provider => throw new NotSupportedException();
+
+        /// <summary>The children of <c>/system</c> are plug-ins, such as a test's journal, which stands for a database.</summary>
+        protected override void TellInternal(object message, IActorRef sender)
+        {
+            if (message is ActorStarted started && ApplicationCode.Owns(started.ActorType)
+                && started.Subject.Path.Elements is not ["system", _])
+            {
+                check.NoteActor(this, started.ActorType);
+            }
+        }
+    }
+}

@@ -1,0 +1,129 @@
+using Akka.Actor;
+using Akka.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using static ActorLab.Specs.Framework.StaticPrograms;
+
+namespace ActorLab.Specs.Framework;
+
+/// <summary>The nodes of a spec share their static fields, which must not let a program pass that keeps its state there.</summary>
+[Trait("Tier", "CI")]
+public sealed class StaticStateSpecs(ITestOutputHelper output)
+{
+    private static int _requests;
+
+    [Theory(Timeout = LabSpec.Limit)]
+    [InlineData(typeof(Balances), "Balances.ByName")]
+    [InlineData(typeof(Tickets), "Tickets.Last")]
+    [InlineData(typeof(NumberedAtStart), "NumberedAtStart._last")]
+    [InlineData(typeof(AsyncTickets), "AsyncTickets.Last")]
+    [InlineData(typeof(LazyLedger), "Ledger._instance")]
+    [InlineData(typeof(Accounts), "Accounts.ByName")]
+    [InlineData(typeof(Carts), "Carts.ByName")]
+    [InlineData(typeof(Visits), "Visits.ByName")]
+    [InlineData(typeof(Tokens), "Tokens.ByName")]
+    [InlineData(typeof(FirstWins), "FirstWins._winner")]
+    [InlineData(typeof(KnownActor), "KnownActor._instance")]
+    [InlineData(typeof(GenericStore), "Store.Items")]
+    public async Task State_in_a_static_field_fails_the_spec(Type actor, string field)
+    {
+        await using var spec = await LabSpec.Start(output, With(actor));
+
+        var failure = await Assert.ThrowsAsync<SpecFailure>(() => spec.RunOn(spec.Names, AskAll));
+
+        Assert.StartsWith($"The nodes n1, n2 have shared the static field {field}, ", failure.Message, StringComparison.Ordinal);
+        Assert.Contains($"HarmlessStatics = [\"{field}\"]", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task Constants_metrics_caches_and_the_fields_of_a_test_class_pass()
+    {
+        await using var spec = await LabSpec.Start(
+            output, With(typeof(OwnState), typeof(Constants), typeof(Metrics), typeof(Caches), typeof(PerSystem), typeof(Instrumented)));
+
+        await spec.RunOn(spec.Names, AskAll);
+
+        Assert.Equal(4, _requests);
+    }
+
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_field_that_is_declared_harmless_passes()
+    {
+        await using var spec = await LabSpec.Start(output, With(typeof(Tickets)) with { HarmlessStatics = ["Tickets.Last"] });
+
+        await spec.RunOn(spec.Names, AskAll);
+    }
+
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_field_that_does_not_change_passes()
+    {
+        await using var spec = await LabSpec.Start(output, With(typeof(Balances)));
+
+        await spec.RunOn(spec.Names, _ => Task.CompletedTask);
+    }
+
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_field_of_one_node_passes_until_it_outlives_a_crash()
+    {
+        await using var spec = await LabSpec.Start(output, With());
+        await spec.RunOn([n1], StartAndAsk);
+        await spec.Crash(n1);
+        await spec.Restart(n1);
+
+        var failure = await Assert.ThrowsAsync<SpecFailure>(() => spec.RunOn([n1], StartAndAsk));
+
+        Assert.StartsWith("Several starts of n1 have shared the static field Balances.ByName, ", failure.Message, StringComparison.Ordinal);
+
+        static async Task StartAndAsk(SpecNode node)
+        {
+            var actor = node.System.ActorOf(Props.Create<Balances>());
+            await actor.Ask("ann", Patience.Usual);
+            await actor.GracefulStop(Patience.Usual);
+        }
+    }
+
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_service_with_static_state_fails_a_spec_without_a_script()
+    {
+        var spec = await LabSpec.Start(output, new SpecOptions
+        {
+            Nodes = 2,
+            ConfigureHost = (host, _) => host.Services.AddSingleton<IStock, Stock>(),
+            ConfigureAkka = (akka, _) => akka.WithActors((system, _, resolver) => system.ActorOf(resolver.Props<Shop>(), "program-0")),
+        });
+        await AskAll(spec[n1]);
+
+        var failure = await Assert.ThrowsAsync<SpecFailure>(async () => await spec.DisposeAsync());
+
+        Assert.Contains("the static field Stock.Sold, ", failure.Message, StringComparison.Ordinal);
+    }
+
+    private static SpecOptions With(params Type[] actors) => new()
+    {
+        Nodes = 2,
+        FormsCluster = false,
+        Actors = system =>
+        {
+            foreach (var (index, actor) in actors.Index())
+            {
+                system.ActorOf(Props.Create(actor), $"program-{index}");
+            }
+
+            return Task.CompletedTask;
+        },
+    };
+
+    private static async Task AskAll(SpecNode node)
+    {
+        var children = ((ActorRefWithCell)((ExtendedActorSystem)node.System).Guardian).Children;
+        foreach (var actor in children.Where(child => child.Path.Name.StartsWith("program-", StringComparison.Ordinal)))
+        {
+            await actor.Ask("ann", Patience.Usual);
+            await actor.Ask($"{Guid.NewGuid()}", Patience.Usual);
+        }
+    }
+
+    private sealed class Instrumented : Answering
+    {
+        protected override object Answer(string name) => Interlocked.Increment(ref _requests);
+    }
+}
