@@ -166,7 +166,9 @@ public sealed class LabSpec : IAsyncDisposable
         }
 
         Say("spec", $"crashes {string.Join(", ", names)}");
-        await Task.WhenAll(names.Select(name => NodeStart.Crash(this[name].End())));
+        var boots = names.ToDictionary(name => name, name => this[name].End());
+        await Task.WhenAll(names.Where(_ => _options.IsPlain).Select(name => Silence(name, boots[name])));
+        await Task.WhenAll(boots.Values.Select(NodeStart.Crash));
     }
 
     /// <summary>
@@ -244,6 +246,16 @@ public sealed class LabSpec : IAsyncDisposable
 
         _statics?.Require();
         _mayPass = mayPass;
+    }
+
+    /// <summary>A crashed process sends nothing more, so what an actor sends from <c>PostStop</c> must not arrive.</summary>
+    private async Task Silence(NodeId name, SpecNode.Boot boot)
+    {
+        if (boot.Lab is { } lab && !boot.System.WhenTerminated.IsCompleted)
+        {
+            // A node that was downed may be ending by itself, and then its transport no longer answers.
+            await Task.WhenAny(lab.Links.ApplyAsync(_plan.WithCuts(Core.Partition.Isolate(Names, name))), boot.System.WhenTerminated);
+        }
     }
 
     private async Task StopNodes()
