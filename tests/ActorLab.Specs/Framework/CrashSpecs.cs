@@ -13,7 +13,8 @@ public sealed class CrashSpecs(ITestOutputHelper output)
     {
         await using var spec = await LabSpec.Start(output, new SpecOptions { Actors = _ => Task.CompletedTask });
         var heir = spec[n1].Kit.CreateTestProbe();
-        var remoteHeir = await spec[n3].System.ActorSelection(heir.Ref.Path.ToStringWithAddress(spec[n1].Address)).ResolveOne(Patience.Usual);
+        var path = heir.Ref.Path.ToStringWithAddress(spec[n1].Address);
+        var remoteHeir = await spec[n3].System.ActorSelection(path).ResolveOne(Patience.Usual);
         var actor = spec[n3].System.ActorOf(Props.Create<HandsOver>(remoteHeir));
         await heir.ExpectMsgAsync("started", Patience.Usual);
         await heir.WatchAsync(heir.LastSender);

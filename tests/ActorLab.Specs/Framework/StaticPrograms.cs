@@ -129,11 +129,13 @@ internal static class StaticPrograms
 
     public sealed class KnownActor : Answering
     {
-        private static IActorRef? _instance;
+        public KnownActor() => Instance = new Branch(Self);
 
-        public KnownActor() => _instance = Self;
+        private static Branch? Instance { get; set; }
 
-        protected override object Answer(string name) => _instance!;
+        protected override object Answer(string name) => Instance!.Teller;
+
+        private sealed record Branch(IActorRef Teller);
     }
 
     public static class Store<T>
@@ -219,13 +221,15 @@ internal static class StaticPrograms
         protected override object Answer(string name)
         {
             Requests.Add(1);
-            Interlocked.Increment(ref _handled);
+            CountRequest();
             ByName.AddOrUpdate(name, 1, (_, count) => count + 1);
             Seen.Enqueue(name);
             Answers++;
             All.Record(name.Length);
             return name;
         }
+
+        private static long CountRequest() => Interlocked.Increment(ref _handled);
 
         private sealed class Totals
         {

@@ -22,7 +22,7 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
     [InlineData(typeof(Visits), "Visits.ByName")]
     [InlineData(typeof(Tokens), "Tokens.ByName")]
     [InlineData(typeof(FirstWins), "FirstWins._winner")]
-    [InlineData(typeof(KnownActor), "KnownActor._instance")]
+    [InlineData(typeof(KnownActor), "KnownActor.Instance")]
     [InlineData(typeof(GenericStore), "Store.Items")]
     public async Task State_in_a_static_field_fails_the_spec(Type actor, string field)
     {

@@ -92,10 +92,8 @@ internal sealed class ApplicationCode
            let file = JsonNode.Parse(File.ReadAllText(path))!
            from target in file["targets"]?.AsObject() ?? []
            from library in target.Value!.AsObject()
-           where (string?)file["libraries"]?[library.Key]?["type"] != "package"
+           where (string?)file["libraries"]?[library.Key]?["type"] == "project"
            from assembly in library.Value!["runtime"]?.AsObject() ?? []
-           where !library.Key.StartsWith("Microsoft.", StringComparison.Ordinal)
-               && !library.Key.StartsWith("runtimepack.", StringComparison.Ordinal)
            select Path.GetFileName(assembly.Key),
     ];
 }

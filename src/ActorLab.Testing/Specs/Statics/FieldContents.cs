@@ -16,8 +16,9 @@ internal sealed class FieldContents
     private readonly Dictionary<FieldInfo, int> _hashes = [];
     private readonly HashSet<object> _seen = new(ReferenceEqualityComparer.Instance);
 
-    /// <summary>The fields that hold an actor, an actor system or services, which belong to one node whenever they were put there.</summary>
+    /// <summary>The fields that hold one node's actor, actor system or services. When those were put there does not matter.</summary>
     private readonly HashSet<FieldInfo> _withPartOfNode = [];
+    private int _partsOfNodes;
 
     public static FieldContents Empty { get; } = new();
 
@@ -53,23 +54,30 @@ internal sealed class FieldContents
         .Any(uses.HoldsState);
 
     /// <summary>Akka's <c>AtomicCounter</c> and its relatives.</summary>
-    private static bool IsBox(Type type) => type.Namespace?.Split('.')[0] == "Akka" && type.Name.StartsWith("Atomic", StringComparison.Ordinal);
+    private static bool IsBox(Type type) =>
+        type.Namespace?.Split('.')[0] == "Akka" && type.Name.StartsWith("Atomic", StringComparison.Ordinal);
 
     private static int InOrder(IEnumerable<int> hashes) => hashes.Aggregate(0, (all, hash) => unchecked((all * 31) + hash));
 
     private int Add(FieldInfo field, object? owner, int depth)
     {
-        var hash = HashOf(field.GetValue(owner), field, depth + 1);
+        var partsBefore = _partsOfNodes;
+        var hash = HashOf(field.GetValue(owner), depth + 1);
+        if (_partsOfNodes > partsBefore)
+        {
+            _withPartOfNode.Add(field);
+        }
+
         _hashes[field] = unchecked(_hashes.GetValueOrDefault(field) + hash);
         return hash;
     }
 
-    private int HashOf(object? value, FieldInfo field, int depth)
+    private int HashOf(object? value, int depth)
     {
         switch (value)
         {
             case ActorSystem or ActorBase or ActorRefWithCell or Akka.Remote.RemoteActorRef or IServiceProvider:
-                _withPartOfNode.Add(field);
+                _partsOfNodes++;
                 return RuntimeHelpers.GetHashCode(value);
             case string or AkkaAddress:
                 return value.GetHashCode();
@@ -98,7 +106,7 @@ internal sealed class FieldContents
             _ => 0,
         };
 
-        int Inner(object? inner) => HashOf(inner, field, depth + 1);
+        int Inner(object? inner) => HashOf(inner, depth + 1);
 
         object? Property(string name) => type.GetProperty(name)?.GetValue(value);
     }

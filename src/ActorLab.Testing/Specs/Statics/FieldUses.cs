@@ -11,15 +11,16 @@ namespace ActorLab.Testing;
 internal sealed class FieldUses(MethodBase[] methods)
 {
     private static readonly string[] Readers =
-        ["get_", "Contains", "TryGetValue", "GetValueOrDefault", "GetEnumerator", "ToString", "ToArray", "IndexOf", "Read"];
+        ["get_", "Contains", "TryGetValue", "GetValueOrDefault", "GetEnumerator", "ToString", "ToArray", "IndexOf", "Read", "Ensure"];
 
     private static readonly string[] Writers =
         ["set_", "Add", "TryAdd", "Enqueue", "Push", "Increment", "Decrement", "Exchange", "Write", "Clear", "Remove"];
 
-    private static readonly Type[] SourcesOfChance =
-        [typeof(Guid), typeof(Random), typeof(DateTime), typeof(DateTimeOffset), typeof(TimeProvider), typeof(Interlocked)];
+    private static readonly string[] SourcesOfChance =
+        ["NewGuid", "CreateVersion7", "Next", "get_Now", "get_UtcNow", "GetUtcNow", "get_Self", "get_Sender", "Increment"];
 
-    private readonly ILookup<MemberInfo?, Instruction> _uses = methods.SelectMany(Instruction.AllOf).ToLookup(step => step.Member);
+    private readonly ILookup<MemberInfo?, Instruction> _uses =
+        methods.SelectMany(Instruction.AllOf).Where(step => step.Member is not null).ToLookup(step => step.Member);
 
     [Flags]
     private enum Use
@@ -38,18 +39,20 @@ internal sealed class FieldUses(MethodBase[] methods)
 
     /// <summary>Whether it is a counter without a first value. Anything but zero in it then shows a change.</summary>
     public bool CountsFromZero(FieldInfo field) => field.FieldType.IsPrimitive && UseOf(field).HasFlag(Use.Counts)
-        && (field.DeclaringType!.TypeInitializer is not { } initializer || Instruction.AllOf(initializer).All(step => step.Member != field));
+        && !(field.DeclaringType!.TypeInitializer is { } first && Instruction.AllOf(first).Any(step => step.Member == field));
 
     /// <summary>The application's static fields that hold state, or objects with state.</summary>
     public List<FieldInfo> SuspectStatics()
     {
         var fields = _uses.Select(use => use.Key).OfType<FieldInfo>().Where(field => ApplicationCode.Owns(field.DeclaringType)).ToList();
-        var holders = fields.Where(field => !field.IsStatic && HoldsState(field)).Select(field => field.DeclaringType!).ToHashSet();
+        var members = fields.Where(field => !field.IsStatic).ToLookup(field => field.DeclaringType!);
         return fields.FindAll(field => field.IsStatic && IsApplications(field) && (HoldsState(field) || MayHold(field.FieldType, [])));
 
         bool MayHold(Type type, HashSet<Type> seen) => seen.Count < 1000 && seen.Add(type)
-            && ((ApplicationCode.Owns(type) && holders.Any(holder => holder.IsAssignableTo(type) || type.IsAssignableTo(holder)))
+            && ((ApplicationCode.Owns(type) && members.Any(ofType => AreRelated(ofType.Key, type) && ofType.Any(HoldsState)))
                 || PartsOf(type).Any(part => MayHold(part, seen)));
+
+        static bool AreRelated(Type one, Type other) => one.IsAssignableTo(other) || other.IsAssignableTo(one);
 
         static IEnumerable<Type> PartsOf(Type type) =>
             type.HasElementType ? [type.GetElementType()!] : type.GenericTypeArguments.Concat(FieldContents.FieldsOf(type).Select(TypeOf));
@@ -70,7 +73,7 @@ internal sealed class FieldUses(MethodBase[] methods)
     private static bool IsNamed(MemberInfo callee, string[] names) =>
         names.Any(name => callee.Name.StartsWith(name, StringComparison.Ordinal));
 
-    private static bool IsChance(Instruction step) => step.Member is MethodInfo callee && SourcesOfChance.Contains(callee.DeclaringType);
+    private static bool IsChance(Instruction step) => step.Member is MethodInfo callee && IsNamed(callee, SourcesOfChance);
 
     private Use UseOf(FieldInfo field)
     {
@@ -110,8 +113,9 @@ internal sealed class FieldUses(MethodBase[] methods)
             _ when step.Is("pop") || step.Member?.DeclaringType == typeof(Monitor) => Use.None,
             _ when step.Is("dup") => Follow(step, field, seen) | Follow(step, field, seen, above: 1),
             _ when step.Is("add", "sub", "conv", "castclass", "isinst") => Follow(step, field, seen),
-            _ when step.Is("stloc") => FollowAll(Instruction.AllOf(step.Method).Where(load => load.Is("ldloc") && load.Number == step.Number)),
-            _ when step.Is("ret") => FollowAll(_uses[step.Method]) | (IsPlainGetter(step.Method) ? Use.None : Use.Reads),
+            _ when step.Is("stloc") =>
+                FollowAll(Instruction.AllOf(step.Method).Where(load => load.Is("ldloc") && load.Number == step.Number)),
+            _ when step.Is("ret") => FollowAll(_uses[step.Method]) | (HasUnseenCallers(step.Method) ? Use.Reads : Use.None),
             _ when step.Is("stelem", "stind") => isFirst ? Use.Changes : Use.Reads,
             _ when step.Is("ldelema") => Use.Reads | Use.Changes,
             _ when IsStore(step) && step.Member == field => Use.Counts,
@@ -122,7 +126,7 @@ internal sealed class FieldUses(MethodBase[] methods)
 
         Use FollowAll(IEnumerable<Instruction> loads) => loads.Aggregate(Use.None, (all, load) => all | Follow(load, field, seen));
 
-        static bool IsPlainGetter(MethodBase method) => method is { IsSpecialName: true, IsVirtual: false };
+        bool HasUnseenCallers(MethodBase method) => method.IsVirtual || !_uses.Contains(method);
     }
 
     private Use UseByCall(Instruction call, MethodBase callee, bool isFirst, FieldInfo field, HashSet<(Instruction, int)> seen)

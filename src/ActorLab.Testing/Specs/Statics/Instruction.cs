@@ -100,8 +100,10 @@ internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpC
     {
         try
         {
-            return method.Module.ResolveMember(
+            var member = method.Module.ResolveMember(
                 token, method.DeclaringType!.GetGenericArguments(), method.IsGenericMethod ? method.GetGenericArguments() : null);
+            _ = member?.ToString(); // This loads the types of its signature.
+            return member;
         }
         catch (Exception error) when (error is ArgumentException or IOException or TypeLoadException or MissingMemberException)
         {
