@@ -35,6 +35,8 @@ export class CodePanel extends HTMLElement {
   work;
   /** @type {import("./work.js").Edits} The changed files that the engine runs. */
   running = {};
+  /** Whether Run, Check or Reset has begun a run of this work. */
+  hasBegunRun = false;
   #assistant;
   #runner;
   #runs = 0;
@@ -84,6 +86,7 @@ export class CodePanel extends HTMLElement {
   setWork(work) {
     this.work = work;
     this.running = {};
+    this.hasBegunRun = false;
     this.#isEdited = false;
     this.#changedElsewhere = undefined;
     this.#actions.hidden = work.folder.kind === "model";
@@ -114,6 +117,7 @@ export class CodePanel extends HTMLElement {
   async run(replay = this.#runner.replay) {
     const { work, backend } = this;
     if (!work?.codeKind) return false;
+    this.hasBegunRun = true;
     const number = ++this.#runs;
     const isCurrent = () => work === this.work && number === this.#runs;
     backend.pause();

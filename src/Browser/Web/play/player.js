@@ -82,7 +82,8 @@ export class RunPlayer extends Player {
       notice.tell(link.edits ? noticeOfLink(work) : readFirst);
       return true;
     }
-    if (!needsCompiler) return await opening.run();
+    // The reader may press Run while .NET starts. That stops this opening, and the reader's run takes its place.
+    if (!needsCompiler) return await opening.run() || code.hasBegunRun;
     const { sentence } = notice;
     await codeShown;
     if (!opening.compilesAtOnce || visit.left.aborted) return true;

@@ -49,6 +49,25 @@ public sealed class KeptWorkSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    public async Task The_code_stays_open_if_Run_is_pressed_while_the_engine_starts()
+    {
+        await using var site = await ServedSite.Start();
+        var packs = new TaskCompletionSource();
+        site.Packs = packs.Task;
+
+        // The site has no recording of this run, so it opens only when the engine has started.
+        var page = await site.Open(ServedSite.LinkTo("""{"saved": {"setup": {"name": "two-phase-commit", "seed": 77}}}"""));
+        await page.Shows("run-player.loading");
+        await page.Press("Code");
+        await page.Shows("run-code .view-line");
+        await page.ClickAsync("run-code button:text-is('Run')");
+        packs.SetResult();
+
+        await page.Shows("run-code [role=status]", "The lab's own version runs.");
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
     public async Task A_short_line_that_a_paste_removes_stays_as_a_version()
     {
         await using var site = await ServedSite.Start();
