@@ -56,7 +56,8 @@ public sealed class KeptWorkSpecs
         site.Packs = packs.Task;
 
         // The site has no recording of this run, so it opens only when the engine has started.
-        var page = await site.Open(ServedSite.LinkTo("""{"saved": {"setup": {"name": "two-phase-commit", "seed": 77}}}"""));
+        var link = ServedSite.LinkTo("""{"saved": {"setup": {"name": "paxos", "steered": true, "values": {"ballots": 3}}}}""");
+        var page = await site.Open(link);
         await page.Shows("run-player.loading");
         await page.Press("Code");
         await page.Shows("run-code .view-line");
