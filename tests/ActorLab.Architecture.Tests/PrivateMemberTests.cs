@@ -21,7 +21,7 @@ public sealed partial class PrivateMemberTests
 
         // The user's types, and the lab's own.
         "Descriptions", "ShapeRules", "FormText", "MethodRunner", "Mutant", "HookSwitch", "ObjectText", "Holders",
-        "GlimpseReader", "BehaviourNames", "MessageClass", "LoadedProgram",
+        "GlimpseReader", "BehaviourNames", "MessageClass", "LoadedProgram", "ApplicationCode",
 
         // The classes that rewriting adds, and the accessors that it implements.
         "Holder", "StaticFieldRewriter",

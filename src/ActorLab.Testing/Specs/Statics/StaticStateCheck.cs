@@ -68,7 +68,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
             + $"{nameof(SpecOptions.HarmlessStatics)} = [\"{NameOf(field)}\"] to the SpecOptions.");
     }
 
-    /// <summary>As in the source: <c>Bank.Balances</c>, also for a property's hidden field and in a generic type.</summary>
+    /// <summary>As in the source: <c>Prices.Cache</c>, also for a property's hidden field and in a generic type.</summary>
     private static string NameOf(FieldInfo field) =>
         $"{field.DeclaringType!.Name.Split('`')[0]}.{field.Name.TrimStart('<').Split('>')[0]}";
 
