@@ -10,9 +10,6 @@ namespace ActorLab.Controller;
 /// <param name="Plan">The plan since then.</param>
 public sealed record FaultEdit(DateTimeOffset At, string What, FaultPlan Plan)
 {
-    /// <summary>When it was asked, by the clock of the traces.</summary>
-    public long TraceTime { get; } = Cluster.TraceRing.Now;
-
     /// <summary>The cuts that come and go since then; null for none.</summary>
     public Flapping? Flapping { get; init; }
 }

@@ -122,9 +122,6 @@ internal sealed class Atoms
 
     private const int Bits = 13;
 
-    private const int ShortBits = 10;
-
-    private readonly (ulong Hash, Edn.Atom Atom)[] _short = new (ulong, Edn.Atom)[1 << ShortBits];
     private readonly Entry[] _known = new Entry[1 << Bits];
 
     /// <summary>A number as it is written, unless it is large.</summary>
@@ -181,17 +178,6 @@ internal sealed class Atoms
         }
 
         return known.Atom!;
-    }
-
-    /// <summary>As <see cref="Of"/>, for a string of less than eight bytes.</summary>
-    /// <param name="text">The string.</param>
-    /// <param name="packed">The same as a little-endian number.</param>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Edn.Atom OfShort(ReadOnlySpan<byte> text, ulong packed)
-    {
-        var hash = packed | ((ulong)text.Length << 56);
-        ref var known = ref _short[(hash * 0x9E3779B97F4A7C15) >> (64 - ShortBits)];
-        return (known.Hash == hash && known.Atom is not null ? known : known = (hash, Of(text))).Atom;
     }
 
     /// <summary>For a few bytes, a loop beats the call of <c>Ascii.Equals</c>.</summary>

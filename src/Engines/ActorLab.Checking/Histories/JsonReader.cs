@@ -9,12 +9,8 @@ namespace ActorLab.Checking;
 /// <summary>Reads one object of JSON after the other from the front of a window; what is wrong is a sentence with its line.</summary>
 internal sealed class JsonReader(TextWindow text, Atoms atoms)
 {
-    /// <summary>A line this short that the window cuts off gets another try as plain JSON, so most files never load the general parser.</summary>
-    private const int ShortLine = 1024;
-
     private static readonly JsonReaderOptions Options = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
 
-    private readonly PlainJson _plain = new(atoms);
     private readonly EventFields _event = new();
     private readonly List<(string Name, Edn Value)> _fields = [];
     private readonly List<Edn> _items = [];
@@ -41,24 +37,7 @@ internal sealed class JsonReader(TextWindow text, Atoms atoms)
 
     /// <summary>Takes the next value, which must be there and be an object.</summary>
     /// <exception cref="FormatException">What is there is none, or no JSON.</exception>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public EventFields Event()
-    {
-        do
-        {
-            _event.Begin(text.Line);
-            if (_plain.Read(text.Bytes, _event) is var length and > 0)
-            {
-                text.Skip(length);
-                return _event;
-            }
-        }
-        while (text.Length < ShortLine && !text.Bytes.Contains((byte)'\n') && text.More());
-        return AnyEvent();
-    }
-
-    /// <summary><see cref="Event"/> without the shortcut.</summary>
-    public EventFields AnyEvent()
     {
         try
         {

@@ -1,9 +1,8 @@
-using System.Text;
 using ActorLab.Checking;
 
 namespace ActorLab.Tests.Linearizability;
 
-public sealed class PlainJsonTests
+public sealed class JsonReaderTests
 {
     private static readonly string[] Names = ["key", "value", "op", "time", "index", "error", "swapped", "f", "é", ""];
 
@@ -13,19 +12,21 @@ public sealed class PlainJsonTests
     private static readonly string[] Damage = ["", " ", "\t", "\n", ",", ":", "\"", "\\", "\\n", "[", "]", "{", "}", "0", "-", ".0", "e1", "x", "/**/"];
 
     [Fact]
-    public void The_shortcut_gives_the_same_events_and_errors_as_the_general_parser()
+    public void A_damaged_event_is_read_or_refused_with_its_line()
     {
-        var (atoms, plain) = (new Atoms(), 0);
+        var (atoms, refused) = (new Atoms(), 0);
         for (var seed = 0; seed < 3000; seed++)
         {
             var text = Generate(new Random(seed));
-            var bytes = Encoding.UTF8.GetBytes(text);
-            var (expected, actual) = (Read(bytes, atoms, reader => reader.AnyEvent()), Read(bytes, atoms, reader => reader.Event()));
-            Assert.True(expected == actual, $"Seed {seed}: {text}\n{expected}\n{actual}");
-            plain += !expected.StartsWith("Line", StringComparison.Ordinal) && new PlainJson(atoms).Read(bytes, new EventFields()) > 0 ? 1 : 0;
+            var reader = new JsonReader(new TextWindow(new StringReader(text)), atoms);
+            if (Record.Exception(() => reader.Event().Take(isTransaction: true)) is { } error)
+            {
+                Assert.True(error is FormatException { Message: ['L', 'i', 'n', 'e', ..] }, $"Seed {seed}: {error}");
+                refused++;
+            }
         }
 
-        Assert.InRange(plain, 500, 2500);
+        Assert.InRange(refused, 500, 2500);
     }
 
     private static string Generate(Random random)
@@ -45,18 +46,5 @@ public sealed class PlainJsonTests
         string Value(int depth) => depth < 4 && random.Next(3) == 0
             ? $"[{string.Join(',', Enumerable.Range(0, random.Next(4)).Select(_ => Value(depth + 1)))}]"
             : Pick(Scalars);
-    }
-
-    private static string Read(byte[] bytes, Atoms atoms, Func<JsonReader, EventFields> read)
-    {
-        var window = new TextWindow(new StringReader(Encoding.UTF8.GetString(bytes)));
-        try
-        {
-            return $"{read(new JsonReader(window, atoms)).Take(isTransaction: true)}, {window.Length} bytes left in line {window.Line}";
-        }
-        catch (FormatException error)
-        {
-            return error.Message;
-        }
     }
 }
