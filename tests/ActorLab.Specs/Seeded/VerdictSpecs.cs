@@ -104,6 +104,7 @@ public sealed class VerdictSpecs : IDisposable
     [Trait("Tier", "Weekly")]
     [InlineData("simulate", "far", 1, "A payment is booked")]
     [InlineData("simulate", "long-saga", 1, "A payment is booked")]
+    [InlineData("simulate", "session", 1, "with a timer of Till still running: A payment is booked")]
     [InlineData("simulate", "heartbeat", 0, "It held on 1 node")]
     [InlineData("simulate", "stored-heartbeat", 0, "It held on 1 node")]
     [InlineData("simulate", "tomorrow", 3, "before a timer of Till")]
@@ -113,6 +114,17 @@ public sealed class VerdictSpecs : IDisposable
         var run = await Run(exit, command, "LateTimer", $"--env=TIMER={timer}", "--faults=none", "--time=2s", "--rate=3", "--recovery=10s");
         Assert.Contains(words, $"{run}", StringComparison.Ordinal);
     }
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task A_final_check_waits_for_the_timers_of_a_program_without_a_cluster() =>
+        await RequireBooked("LateTimer", "--env=TIMER=far", "--arg=local", "--no-cluster", "--faults=none", "--time=2s");
+
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task A_final_check_waits_for_a_timer_that_a_recovery_has_set() => await RequireBooked(
+        "ResumedTimer", "--faults=crash=5s", "--time=20s", "--settings=akka.persistence.journal.plugin=own",
+        "--settings=own.class=\"Akka.Persistence.MongoDb.Journal.MongoDbJournal, Absent\"");
 
     [Theory]
     [Trait("Tier", "Weekly")]
@@ -172,6 +184,12 @@ public sealed class VerdictSpecs : IDisposable
 
     private Task<string> LosePower(int exit, string description, params string[] more) => _here.Lab(exit, [
         "simulate", "--app", $"{App}#{description}", "--faults=power.loss=5s", "--time=20s", "--runs=5", "--shrink-time=0", .. more]);
+
+    private async Task RequireBooked(string description, params string[] more)
+    {
+        var run = await Run(1, "simulate", description, more);
+        Assert.EndsWith("A payment is booked.", (string)run["sentence"]!, StringComparison.Ordinal);
+    }
 
     private async Task RequireOwnHashes(string command, params string[] more)
     {

@@ -8,5 +8,5 @@ public sealed record NodeActivity(long Writes, List<PendingTimer> Timers);
 /// <summary>A timer of the program's own code.</summary>
 /// <param name="Owner">The name of the class that it wakes.</param>
 /// <param name="DueIn">The time until it fires.</param>
-/// <param name="Recurs">Whether it is expected to be set again for ever, as that of a loop in the background is.</param>
+/// <param name="Recurs">Whether it is periodic, or a receive timeout.</param>
 public sealed record PendingTimer(string Owner, TimeSpan DueIn, bool Recurs);

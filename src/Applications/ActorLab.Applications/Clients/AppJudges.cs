@@ -108,15 +108,16 @@ public static class AppJudges
         }
 
         // The work that is left may break the claim, or repair it.
-        if (all.Unfinished is { } unfinished)
+        if (all.WorkLeft.Unfinished is { } unfinished)
         {
             var soFar = last.Find(one => one.Reply is string) is { } early ? $" Then, on {early.Client.Node}: {early.Reply}" : "";
             return new(claim, Basis.Clients, VerdictKind.Undecided, unfinished + soFar);
         }
 
         var hasOperations = all.Application.Workloads.Any(one => one.Kind == WorkloadKind.Operation);
+        var timer = all.WorkLeft.TimerOwner is { } owner ? $", with a timer of {owner} still running" : "";
         return last.Find(one => one.Reply is string) is { } wrong
-                ? new(claim, Basis.Clients, VerdictKind.Violated, $"On {wrong.Client.Node}: {wrong.Reply}")
+                ? new(claim, Basis.Clients, VerdictKind.Violated, $"On {wrong.Client.Node}{timer}: {wrong.Reply}")
                 {
                     At = wrong.CompletedAt,
                     UserMessage = (string?)wrong.Reply,

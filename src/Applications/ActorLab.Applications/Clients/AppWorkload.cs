@@ -64,8 +64,12 @@ public sealed class AppWorkload(Application application) : IWorkload
     public bool HasOnlyOwn => _drawn.Count > 0 && application.Workloads.All(one => one.Kind == WorkloadKind.Operation)
         && application.Demands is { Claims: [], Scenario: [] };
 
-    /// <summary>A sentence on the work that had not ended when the final checks ran; null if there was none.</summary>
-    public string? Unfinished { get; private set; }
+    /// <summary>Gives the timers that the program had before its first request.</summary>
+    public Func<IReadOnlyList<PendingTimer>> Background { get; set; } = () => [];
+
+    public bool HasFinalChecks => application.Workloads.Any(one => one.Kind == WorkloadKind.Check);
+
+    public WorkLeft WorkLeft { get; private set; } = new();
 
     public int OwnCalls => _own.Count;
 
@@ -111,9 +115,10 @@ public sealed class AppWorkload(Application application) : IWorkload
 
     public async Task AwaitIdle(IRunNodes nodes, TimeSpan recoversWithin, CancellationToken cancellationToken)
     {
-        if (application.Workloads.Any(one => one.Kind == WorkloadKind.Check))
+        if (HasFinalChecks)
         {
-            Unfinished = await new WorkInFlight(IsSimulated, recoversWithin).AwaitEnd(nodes, this, cancellationToken).ConfigureAwait(false);
+            var work = new WorkInFlight(Background(), IsSimulated, recoversWithin);
+            WorkLeft = await work.AwaitEnd(nodes, this, cancellationToken).ConfigureAwait(false);
         }
     }
 

@@ -4,14 +4,21 @@ using ActorLab.Core;
 
 namespace ActorLab.Applications;
 
+/// <summary>What a program was still doing when its final checks began.</summary>
+/// <param name="Unfinished">A sentence on the work that had not ended; null if only heartbeats were left.</param>
+/// <param name="TimerOwner">A class that still had a timer; null if none had.</param>
+public sealed record WorkLeft(string? Unfinished = null, string? TimerOwner = null);
+
 /// <summary>
 /// Waits for the work that goes on after the last answer, such as a saga or a retry. A check that ran earlier could see half of it, or
-/// miss what it does wrong. A program is at work while it writes to a journal, or has a single timer set. A timer that recurs never
-/// ends, so it gets to fire once after all other work. If anything but such heartbeats is left at the limit, the check cannot decide.
+/// miss what it does wrong. A program is at work while it writes to a journal, or has a timer that it did not have before the first
+/// request. Its timers from before are loops in the background, and get to fire once after all other work. If anything but heartbeats is
+/// left at the limit, the check cannot decide.
 /// </summary>
+/// <param name="background">See <see cref="FindBackground"/>.</param>
 /// <param name="isSimulated">Virtual time is cheap, so the lab waits longer.</param>
 /// <param name="recoversWithin">No limit is shorter than this.</param>
-internal sealed class WorkInFlight(bool isSimulated, TimeSpan recoversWithin)
+internal sealed class WorkInFlight(IReadOnlyList<PendingTimer> background, bool isSimulated, TimeSpan recoversWithin)
 {
     /// <summary>A single timer is steady once it has been set again for this many times its longest delay. A back-off never is.</summary>
     private const int MinBeats = 3;
@@ -36,45 +43,58 @@ internal sealed class WorkInFlight(bool isSimulated, TimeSpan recoversWithin)
     /// <summary>Of the waiting for work that looks like a heartbeat, but may be a saga with equal steps.</summary>
     private TimeSpan HeartbeatLimit => AtLeastRecovery(isSimulated ? SimulatedHeartbeatLimit : RealLimit);
 
-    /// <returns>A sentence on the work that has not ended; null if only heartbeats are left.</returns>
-    public async Task<string?> AwaitEnd(IRunNodes nodes, IWorkload workload, CancellationToken cancellationToken)
+    /// <summary>Call it before any request. A node that restarts later cannot tell its loops from the work that it resumes.</summary>
+    public static async Task<IReadOnlyList<PendingTimer>> FindBackground(
+        IRunNodes nodes, IWorkload workload, CancellationToken cancellationToken) =>
+        (await Look(nodes, ProbesOf(nodes, workload), TimeSpan.Zero, cancellationToken).ConfigureAwait(false)).Timers;
+
+    public async Task<WorkLeft> AwaitEnd(IRunNodes nodes, IWorkload workload, CancellationToken cancellationToken)
     {
-        var probes = new RunClients(nodes.Ask, workload, seed: 0) { KeepsHistory = false };
+        var probes = ProbesOf(nodes, workload);
         var idleAt = TimeSpan.Zero;
+        TimeSpan? firstTurnsEnd = null;
         long? writes = null;
         while (true)
         {
             var now = TimeSpan.FromMicroseconds(probes.Now);
             var activity = await Look(nodes, probes, Limit - now, cancellationToken).ConfigureAwait(false);
             var near = activity.Timers.FindAll(
-                timer => now + timer.DueIn <= Limit && (!timer.Recurs || timer.DueIn <= AtLeastRecovery(RealLimit)));
+                timer => now + timer.DueIn <= Limit && (!IsBackground(timer) || timer.DueIn <= AtLeastRecovery(RealLimit)));
+            firstTurnsEnd ??= now + near.Select(timer => timer.DueIn).DefaultIfEmpty().Max() + QuietFor;
             NoteSingles(activity, now);
             if (activity.Writes != writes)
             {
                 _writtenAt = now;
             }
 
-            if (activity.Writes != writes || near.Exists(timer => !timer.Recurs))
+            if (activity.Writes != writes || !near.TrueForAll(IsBackground))
             {
                 writes = activity.Writes;
                 idleAt = now + near.Select(timer => timer.DueIn + LookEvery).Append(QuietFor).Max();
             }
 
             var unfinished = Unfinished(activity, now);
-            if (now >= idleAt || now >= (unfinished is null ? HeartbeatLimit : Limit))
+            if (now >= idleAt || now >= Limit || (unfinished is null && now >= HeartbeatLimit && now >= firstTurnsEnd))
             {
-                return unfinished;
+                return new WorkLeft(unfinished, activity.Timers.FirstOrDefault()?.Owner);
             }
 
             await Task.Delay(LookEvery, cancellationToken).ConfigureAwait(false);
         }
     }
 
+    private static RunClients ProbesOf(IRunNodes nodes, IWorkload workload) => new(nodes.Ask, workload, seed: 0) { KeepsHistory = false };
+
+    /// <summary>A periodic timer in the background does not hide the single ones of the same class.</summary>
+    private bool IsBackground(PendingTimer timer) => background.Any(loop => loop.Owner == timer.Owner && loop.Recurs == timer.Recurs);
+
+    private bool IsHeartbeat(PendingTimer timer) => timer.Recurs || IsBackground(timer);
+
     private TimeSpan AtLeastRecovery(TimeSpan limit) => recoversWithin > limit ? recoversWithin : limit;
 
     private void NoteSingles(NodeActivity activity, TimeSpan now)
     {
-        foreach (var timer in activity.Timers.Where(timer => !timer.Recurs))
+        foreach (var timer in activity.Timers.Where(timer => !IsHeartbeat(timer)))
         {
             var known = _singles.GetValueOrDefault(timer.Owner) ?? new SingleTimers(now, now, timer.DueIn, timer.DueIn);
             _singles[timer.Owner] = known with
@@ -99,7 +119,7 @@ internal sealed class WorkInFlight(bool isSimulated, TimeSpan recoversWithin)
             }
         }
 
-        return IsWriting(within: QuietFor) && !activity.Timers.Exists(timer => timer.Recurs)
+        return IsWriting(within: QuietFor) && !activity.Timers.Exists(IsHeartbeat)
             ? $"{when}, while the program was still writing to its journal. {Remedy}"
             : null;
 

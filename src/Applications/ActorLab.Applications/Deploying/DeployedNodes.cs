@@ -70,9 +70,18 @@ internal sealed class DeployedNodes : IRunNodes, IAsyncDisposable
     /// <summary>Whether the run has no fault but planned deployments, so that their cost is measured.</summary>
     public bool IsCalm { get; set; }
 
+    /// <summary>Those that the program had before its first request. They are looked for only if it has final checks.</summary>
+    public IReadOnlyList<PendingTimer> BackgroundTimers { get; private set; } = [];
+
     public async Task Begin(CancellationToken stopped)
     {
-        await Scenario.SetUp(new AppWorkload(Application).Clients[0].Node, stopped).ConfigureAwait(false);
+        var workload = new AppWorkload(Application);
+        if (workload.HasFinalChecks)
+        {
+            BackgroundTimers = await WorkInFlight.FindBackground(this, workload, stopped).ConfigureAwait(false);
+        }
+
+        await Scenario.SetUp(workload.Clients[0].Node, stopped).ConfigureAwait(false);
         var first = new NodeRequest("operations", new OperationOrder(OperationRunner.Membership, "member", "", 0, AskLimit), AskLimit);
         foreach (var place in Application.Demands.Claims.Length > 0 ? Ids : [])
         {

@@ -111,6 +111,7 @@ internal static class AppRuns
     {
         var demands = nodes.Application.Demands;
         nodes.Seed = storm.Seed;
+        workload.Background = () => nodes.BackgroundTimers;
         nodes.IsCalm = storm.Aims.IsEmpty && demands.Scenario.Length == 0
             && FaultSpans.FaultsOf(storm.Plan).All(fault => DeploymentWatch.IsPlanned(fault.Action));
         Seq<JudgeOfRun> ofShare = demands.MinAnswered is { } share ? [(all, _) => AppJudges.JudgeShare(all, storm.Time, share)] : [];

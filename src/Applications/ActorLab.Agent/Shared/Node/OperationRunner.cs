@@ -49,7 +49,6 @@ public sealed class OperationRunner(NodeAgent node)
                 : (200, new { });
         }
 
-        _timers.NoteBackground();
         try
         {
             var reply = await Task.Run(() => Begin(order)).WaitAsync(order.Limit).ConfigureAwait(false);

@@ -27,8 +27,6 @@ internal sealed class ProgramTimers(NodeAgent node)
     private static readonly string[] Links =
         ["_timerCallback", "_state", "StateMachine", "m_action", "m_task", "m_continuationObject", "_mrvtsc", "_continuationState"];
 
-    private HashSet<string>? _ofBackground;
-
     /// <summary>The timers that .NET keeps in a real process.</summary>
     public static IEnumerable<SetTimer> OfDotNet()
     {
@@ -43,9 +41,6 @@ internal sealed class ProgramTimers(NodeAgent node)
             }
         }
     }
-
-    /// <summary>Call it before each operation. Single timers that precede the first one belong to loops in the background.</summary>
-    public void NoteBackground() => _ofBackground ??= [.. Pending().Where(timer => !timer.Recurs).Select(timer => timer.Owner)];
 
     /// <summary>For each owner, its last timer of each minute within this time, and its first one beyond.</summary>
     public List<PendingTimer> Summarize(TimeSpan within) =>
@@ -106,14 +101,12 @@ internal sealed class ProgramTimers(NodeAgent node)
 
     private IEnumerable<PendingTimer> Pending()
     {
-        foreach (var timer in OfAkka(node.System?.Scheduler).Concat(node.HostTimers()))
+        foreach (var timer in OfAkka((node.System ?? node.LocalSystem)?.Scheduler).Concat(node.HostTimers()))
         {
             if (OwnerOf(timer.Work, MaxLinks) is { } owner)
             {
-                var name = NameOf(owner);
-                var recurs = timer.Repeats || _ofBackground?.Contains(name) == true
-                    || (timer.Work is ScheduledMessage { Message: var message } && IsReceiveTimeout(message));
-                yield return new PendingTimer(name, timer.DueIn, recurs);
+                var recurs = timer.Repeats || (timer.Work is ScheduledMessage { Message: var message } && IsReceiveTimeout(message));
+                yield return new PendingTimer(NameOf(owner), timer.DueIn, recurs);
             }
         }
 
