@@ -64,7 +64,7 @@ public sealed record SpecOptions
 
     /// <summary>
     /// Static fields that the nodes may share although the application changes and reads them, as in <c>["Prices.Cache"]</c>. Any other
-    /// such field fails the spec, because real nodes would each have their own.
+    /// such field leaves the spec undecided, because real nodes would each have their own.
     /// </summary>
     public IReadOnlyList<string> HarmlessStatics { get; init; } = [];
 

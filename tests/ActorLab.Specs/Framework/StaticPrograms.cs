@@ -1,8 +1,12 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
+using System.Text;
 using System.Text.RegularExpressions;
 using Akka.Actor;
 using Akka.Event;
+using Microsoft.Extensions.Caching.Memory;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorLab.Specs.Framework;
 
@@ -164,6 +168,156 @@ internal static class StaticPrograms
         protected override object Answer(string name) => stock.Sell(name);
     }
 
+    public sealed class Teller(ConcurrentDictionary<string, int> balances) : Answering
+    {
+        protected override object Answer(string name) => balances.AddOrUpdate(name, 10, (_, balance) => balance + 10);
+    }
+
+    public sealed class PassedInExpression : ReceiveActor
+    {
+        private static readonly ConcurrentDictionary<string, int> All = [];
+
+        public PassedInExpression() => ReceiveAny(Context.ActorOf(Props.Create(() => new Teller(All))).Forward);
+    }
+
+    public sealed class PassedAsArgument : ReceiveActor
+    {
+        private static readonly ConcurrentDictionary<string, int> All = [];
+
+        public PassedAsArgument() => ReceiveAny(Context.ActorOf(Props.Create<Teller>(All)).Forward);
+    }
+
+    public sealed class Locks : Answering
+    {
+        private static readonly ConcurrentDictionary<string, bool> Busy = [];
+
+        protected override object Answer(string name) => Busy.TryAdd(name, true) && Busy.TryRemove(name, out _);
+    }
+
+    public sealed class Broadcasts : Answering
+    {
+        private int _heard;
+
+        public Broadcasts() => Changed += () => _heard++;
+
+        private static event Action? Changed;
+
+        protected override object Answer(string name)
+        {
+            Changed?.Invoke();
+            return _heard;
+        }
+    }
+
+    public sealed class CachedBalances : Answering
+    {
+        private static readonly MemoryCache ByName = new(new MemoryCacheOptions());
+
+        protected override object Answer(string name) => ByName.Set(name, ByName.Get<int>(name) + 10);
+    }
+
+    public sealed class Quotas : Answering
+    {
+        private static readonly ConcurrentDictionary<string, int> Left = new() { ["ann"] = 100 };
+
+        protected override object Answer(string name) => Take(name);
+
+        private static int Take(string name)
+        {
+            if (Left.TryGetValue(name, out var left))
+            {
+                Left[name] = left - 1;
+            }
+
+            return left;
+        }
+    }
+
+    public sealed class Ranks : Answering
+    {
+        private static readonly ConcurrentDictionary<string, int> ByName = [];
+
+        protected override object Answer(string name) => RankOf(name);
+
+        private static int RankOf(string name)
+        {
+            if (!ByName.ContainsKey(name))
+            {
+                ByName[name] = ByName.Count;
+            }
+
+            return ByName[name];
+        }
+    }
+
+    public sealed class Owners : Answering
+    {
+        private static readonly ConcurrentDictionary<string, string> BySeat = [];
+        private readonly string _me = $"{Guid.NewGuid()}";
+
+        protected override object Answer(string name) => OwnerOf(name);
+
+        private string OwnerOf(string seat)
+        {
+            if (!BySeat.ContainsKey(seat))
+            {
+                BySeat[seat] = _me;
+            }
+
+            return BySeat[seat];
+        }
+    }
+
+    public sealed class AnnouncedOnce : Answering
+    {
+        private static bool _done;
+
+        protected override object Answer(string name)
+        {
+            Announce();
+            return name;
+        }
+
+        private static void Announce()
+        {
+            if (!_done)
+            {
+                _done = true;
+                Context.System.EventStream.Publish("open");
+            }
+        }
+    }
+
+    public sealed class Parcels : Answering
+    {
+        private static readonly ConcurrentBag<byte[]> Waiting = [];
+
+        protected override object Answer(string name)
+        {
+            Waiting.Add(Encoding.UTF8.GetBytes(name));
+            return Waiting.TryTake(out var parcel) ? parcel.Length : 0;
+        }
+    }
+
+    public sealed class OrderIds : Answering
+    {
+        private static int _last;
+
+        protected override object Answer(string name)
+        {
+            var id = $"order {Interlocked.Increment(ref _last)}";
+            Context.GetLogger().Debug(id);
+            return id;
+        }
+    }
+
+    public sealed class NamesAsIds : Answering
+    {
+        private static int _last;
+
+        protected override object Answer(string name) => Context.ActorOf(Props.Empty, "order" + Interlocked.Increment(ref _last)).Path.Name;
+    }
+
     public sealed class OwnState : Answering
     {
         private readonly Dictionary<string, int> _visits = [];
@@ -262,6 +416,90 @@ internal static class StaticPrograms
 
                 return length;
             }
+        }
+    }
+
+    public sealed class Memo : Answering
+    {
+        private static readonly Dictionary<int, int> Squares = [];
+        private static readonly MemoryCache Texts = new(new MemoryCacheOptions());
+
+        protected override object Answer(string name) => Square(name.Length) + Texts.GetOrCreate(name, entry => $"{entry.Key}");
+
+        private static int Square(int number)
+        {
+            lock (Squares)
+            {
+                if (!Squares.ContainsKey(number))
+                {
+                    Squares[number] = number * number;
+                }
+
+                return Squares[number];
+            }
+        }
+    }
+
+    public sealed class FilledOnce : Answering
+    {
+        private static readonly Dictionary<int, int> Squares = [];
+        private static bool _isFilled;
+
+        protected override object Answer(string name)
+        {
+            Fill();
+            return Squares[name.Length];
+        }
+
+        private static void Fill()
+        {
+            lock (Squares)
+            {
+                if (_isFilled)
+                {
+                    return;
+                }
+
+                for (var number = 0; number < 99; number++)
+                {
+                    Squares[number] = number * number;
+                }
+
+                _isFilled = true;
+            }
+        }
+    }
+
+    public sealed class Pool : Answering
+    {
+        private static readonly ConcurrentBag<byte[]> Buffers = [];
+
+        protected override object Answer(string name)
+        {
+            if (!Buffers.TryTake(out var buffer))
+            {
+                buffer = new byte[64];
+            }
+
+            var length = Encoding.UTF8.GetBytes(name, buffer);
+            Buffers.Add(buffer);
+            return length;
+        }
+    }
+
+    public sealed class Labels : Answering
+    {
+        private static int _children;
+        private static long _requests;
+
+        protected override object Answer(string name)
+        {
+            Context.ActorOf(Props.Empty, "worker" + Interlocked.Increment(ref _children));
+            Context.GetLogger().Debug($"request {Interlocked.Increment(ref _requests)}");
+#pragma warning disable CA1848, CA1873 // Most applications log in this way.
+            NullLogger.Instance.LogDebug("request {Number} of {Name}", _requests, name);
+#pragma warning restore CA1848, CA1873
+            return name;
         }
     }
 

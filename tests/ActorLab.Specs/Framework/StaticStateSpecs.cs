@@ -24,14 +24,27 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
     [InlineData(typeof(FirstWins), "FirstWins._winner")]
     [InlineData(typeof(KnownActor), "KnownActor.Instance")]
     [InlineData(typeof(GenericStore), "Store.Items")]
-    public async Task State_in_a_static_field_fails_the_spec(Type actor, string field)
+    [InlineData(typeof(PassedInExpression), "PassedInExpression.All")]
+    [InlineData(typeof(PassedAsArgument), "PassedAsArgument.All")]
+    [InlineData(typeof(Locks), "Locks.Busy")]
+    [InlineData(typeof(Broadcasts), "Broadcasts.Changed")]
+    [InlineData(typeof(CachedBalances), "CachedBalances.ByName")]
+    [InlineData(typeof(Quotas), "Quotas.Left")]
+    [InlineData(typeof(Ranks), "Ranks.ByName")]
+    [InlineData(typeof(Owners), "Owners.BySeat")]
+    [InlineData(typeof(AnnouncedOnce), "AnnouncedOnce._done")]
+    [InlineData(typeof(Parcels), "Parcels.Waiting")]
+    [InlineData(typeof(OrderIds), "OrderIds._last")]
+    [InlineData(typeof(NamesAsIds), "NamesAsIds._last")]
+    public async Task State_in_a_static_field_leaves_the_spec_undecided(Type actor, string field)
     {
         await using var spec = await LabSpec.Start(output, With(actor));
 
         var failure = await Assert.ThrowsAsync<SpecFailure>(() => spec.RunOn(spec.Names, AskAll));
 
-        Assert.StartsWith($"The nodes n1, n2 have shared the static field {field}, ", failure.Message, StringComparison.Ordinal);
+        Assert.Contains($"The nodes n1, n2 have shared the static field {field}, ", failure.Message, StringComparison.Ordinal);
         Assert.Contains($"HarmlessStatics = [\"{field}\"]", failure.Message, StringComparison.Ordinal);
+        Assert.StartsWith("The spec is undecided. ", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact(Timeout = LabSpec.Limit)]
@@ -43,6 +56,18 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
         await spec.RunOn(spec.Names, AskAll);
 
         Assert.Equal(4, _requests);
+    }
+
+    [Theory(Timeout = LabSpec.Limit)]
+    [InlineData(typeof(Memo))]
+    [InlineData(typeof(FilledOnce))]
+    [InlineData(typeof(Pool))]
+    [InlineData(typeof(Labels))]
+    public async Task A_field_that_changes_no_result_passes(Type actor)
+    {
+        await using var spec = await LabSpec.Start(output, With(actor));
+
+        await spec.RunOn(spec.Names, AskAll);
     }
 
     [Fact(Timeout = LabSpec.Limit)]
@@ -71,7 +96,7 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
 
         var failure = await Assert.ThrowsAsync<SpecFailure>(() => spec.RunOn([n1], StartAndAsk));
 
-        Assert.StartsWith("Several starts of n1 have shared the static field Balances.ByName, ", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("Several starts of n1 have shared the static field Balances.ByName, ", failure.Message, StringComparison.Ordinal);
 
         static async Task StartAndAsk(SpecNode node)
         {

@@ -83,7 +83,7 @@ internal sealed class ApplicationCode
 
     private static bool IsActor(Type type) => type.IsAssignableTo(typeof(ActorBase));
 
-    private static bool IsRegistration(MethodInfo method) => method.DeclaringType?.Namespace == "Microsoft.Extensions.DependencyInjection";
+    public static bool IsRegistration(MethodBase method) => method.DeclaringType?.Namespace == "Microsoft.Extensions.DependencyInjection";
 
     /// <summary>The test project's <c>deps.json</c> says which assemblies come from projects, and which from packages.</summary>
     private static HashSet<string> ReadProjectFiles() =>

@@ -2,6 +2,7 @@ using System.Collections;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using Akka.Actor;
+using Microsoft.Extensions.Caching.Memory;
 
 namespace ActorLab.Testing;
 
@@ -40,9 +41,12 @@ internal sealed class FieldContents
     /// <summary>Whether it is a library's type that holds values for the application, as a dictionary does.</summary>
     public static bool IsContainer(Type type) => IsLazy(type) || IsBox(type)
         || (type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable)) && type.Namespace?.Split('.')[0] == "System")
-        || type.IsArray;
+        || type.IsArray || type.IsAssignableTo(typeof(IMemoryCache));
 
     public static bool IsLazy(Type type) => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(Lazy<>);
+
+    /// <summary>Whether it is a dictionary in which each node has its own entry.</summary>
+    public static bool IsPerNode(Type type) => type.GenericTypeArguments is [var key, _] && key.IsAssignableTo(typeof(ActorSystem));
 
     /// <summary>The fields that the application has declared for an object of this type.</summary>
     public static IEnumerable<FieldInfo> FieldsOf(Type type) =>
@@ -94,7 +98,9 @@ internal sealed class FieldContents
 
         return value switch
         {
-            IDictionary when type.GenericTypeArguments is [var key, _] && key.IsAssignableTo(typeof(ActorSystem)) => 0, // one entry a node
+            IDictionary when IsPerNode(type) => 0,
+            Delegate handlers => InOrder(handlers.GetInvocationList().Select(handler => HashCode.Combine(Inner(handler.Target)))),
+            MemoryCache cache => Inner(ItemsOf(cache.Keys.Select(key => (key, cache.Get(key))))),
             _ when type.Name == typeof(KeyValuePair<,>).Name => InOrder([Inner(Property("Key")), Inner(Property("Value"))]),
             ITuple tuple => InOrder(Enumerable.Range(0, tuple.Length).Select(index => Inner(tuple[index]))),
             _ when type.IsEnum => value.GetHashCode(),

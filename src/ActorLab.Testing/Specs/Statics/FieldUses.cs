@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
 
 namespace ActorLab.Testing;
@@ -8,7 +7,7 @@ namespace ActorLab.Testing;
 /// Reads from some methods what they do with each field. A field holds state if they both change it and read it. A metric is only
 /// changed, and a table is only read. Filling a cache with a function of its key is no change, because each node would do the same.
 /// </summary>
-internal sealed class FieldUses(MethodBase[] methods)
+internal sealed partial class FieldUses(MethodBase[] methods)
 {
     private static readonly string[] Readers =
         ["get_", "Contains", "TryGetValue", "GetValueOrDefault", "GetEnumerator", "ToString", "ToArray", "IndexOf", "Read", "Ensure"];
@@ -16,8 +15,7 @@ internal sealed class FieldUses(MethodBase[] methods)
     private static readonly string[] Writers =
         ["set_", "Add", "TryAdd", "Enqueue", "Push", "Increment", "Decrement", "Exchange", "Write", "Clear", "Remove"];
 
-    private static readonly string[] SourcesOfChance =
-        ["NewGuid", "CreateVersion7", "Next", "get_Now", "get_UtcNow", "GetUtcNow", "get_Self", "get_Sender", "Increment"];
+    private static readonly string[] Removers = ["Remove", "TryRemove", "Dequeue", "TryDequeue", "Pop", "TryPop", "Take", "TryTake"];
 
     private readonly ILookup<MemberInfo?, Instruction> _uses =
         methods.SelectMany(Instruction.AllOf).Where(step => step.Member is not null).ToLookup(step => step.Member);
@@ -31,11 +29,18 @@ internal sealed class FieldUses(MethodBase[] methods)
 
         /// <summary>Its new value is computed from its old one.</summary>
         Counts = 4,
+
+        /// <summary>Items are taken out of it.</summary>
+        Removes = 8,
     }
 
     public IEnumerable<MethodBase> MethodsWith(FieldInfo field) => _uses[field].Select(step => step.Method);
 
     public bool HoldsState(FieldInfo field) => UseOf(field).HasFlag(Use.Reads | Use.Changes);
+
+    /// <summary>Whether it holds state that may come and go between two looks at its contents, as in a set of locks.</summary>
+    public bool HoldsPassingState(FieldInfo field) =>
+        UseOf(field).HasFlag(Use.Reads | Use.Changes | Use.Removes) && !FieldContents.IsPerNode(field.FieldType);
 
     /// <summary>Whether it is a counter without a first value. Anything but zero in it then shows a change.</summary>
     public bool CountsFromZero(FieldInfo field) => field.FieldType.IsPrimitive && UseOf(field).HasFlag(Use.Counts)
@@ -73,15 +78,24 @@ internal sealed class FieldUses(MethodBase[] methods)
     private static bool IsNamed(MemberInfo callee, string[] names) =>
         names.Any(name => callee.Name.StartsWith(name, StringComparison.Ordinal));
 
-    private static bool IsChance(Instruction step) => step.Member is MethodInfo callee && IsNamed(callee, SourcesOfChance);
-
     private Use UseOf(FieldInfo field)
     {
+        if (_uses[field].All(UsesBufferPool))
+        {
+            return Use.None;
+        }
+
         var all = Use.None;
         foreach (var step in _uses[field])
         {
             if (!field.IsStatic && step.Method.IsConstructor && step.Method.DeclaringType == field.DeclaringType)
             {
+                continue;
+            }
+
+            if (IsOneTimeSetUp(step))
+            {
+                all |= Use.Reads;
                 continue;
             }
 
@@ -103,6 +117,12 @@ internal sealed class FieldUses(MethodBase[] methods)
     /// <summary>What happens to the value that an instruction pushes, through variables, other fields and returns.</summary>
     private Use Follow(Instruction source, FieldInfo field, HashSet<(Instruction, int)> seen, int above = 0)
     {
+        // An expression tree hands the value to code that this cannot follow, such as an actor's constructor.
+        if (source.Is("ldtoken"))
+        {
+            return Use.Reads | Use.Changes;
+        }
+
         if (!seen.Add((source, above)) || source.Consumer(above) is not var (step, isFirst))
         {
             return Use.None;
@@ -116,6 +136,8 @@ internal sealed class FieldUses(MethodBase[] methods)
             _ when step.Is("stloc") =>
                 FollowAll(Instruction.AllOf(step.Method).Where(load => load.Is("ldloc") && load.Number == step.Number)),
             _ when step.Is("ret") => FollowAll(_uses[step.Method]) | (HasUnseenCallers(step.Method) ? Use.Reads : Use.None),
+            _ when IsNumber(field) && LabelsMadeBy(step) is { } labels => FollowAll(labels) == Use.None ? Use.None : Use.Reads,
+            _ when step.Is("stelem") && !isFirst => Use.Reads | Use.Changes, // as in the arguments of Props.Create
             _ when step.Is("stelem", "stind") => isFirst ? Use.Changes : Use.Reads,
             _ when step.Is("ldelema") => Use.Reads | Use.Changes,
             _ when IsStore(step) && step.Member == field => Use.Counts,
@@ -136,7 +158,7 @@ internal sealed class FieldUses(MethodBase[] methods)
             return Follow(call, field, seen);
         }
 
-        if (ApplicationCode.Owns(callee.DeclaringType))
+        if (ApplicationCode.Owns(callee.DeclaringType) || ApplicationCode.IsRegistration(callee))
         {
             return Use.Reads | Use.Changes;
         }
@@ -148,62 +170,7 @@ internal sealed class FieldUses(MethodBase[] methods)
 
         var isAnswerUsed = !IsNamed(callee, Writers) || Follow(call, field, seen) != Use.None;
         var counts = callee.DeclaringType == typeof(Interlocked) && callee.Name is "Increment" or "Decrement" or "Add";
-        return Use.Changes | (isAnswerUsed ? Use.Reads : Use.None) | (counts ? Use.Counts : Use.None);
-    }
-
-    /// <summary>Recognises <c>new T { X = x }</c>, and <c>X ??= value</c> where the value depends on no argument and no chance.</summary>
-    private static bool IsInitialization(Instruction store)
-    {
-        var before = Instruction.AllOf(store.Method)[..store.Index];
-        if (store.Is("stfld") && before.Any(step => step.Code == OpCodes.Newobj && IsInitializedBy(step, store)))
-        {
-            return true;
-        }
-
-        var test = Array.FindLastIndex(before, step => step.Member == store.Member && !IsStore(step));
-        return test >= 0
-            && before[(test + 1)..] is [var next, .. var rest]
-            && next.Is("dup", "brtrue", "ldnull")
-            && !((FieldInfo)store.Member!).FieldType.IsValueType
-            && rest.Prepend(next).Any(step => step.Code.FlowControl == FlowControl.Cond_Branch && step.Number > store.Offset)
-            && !rest.Any(step => step.Is("ldarg") || IsChance(step));
-
-        // The new object stays on the stack, and each member of its initializer takes a copy.
-        static bool IsInitializedBy(Instruction source, Instruction store, int above = 0) =>
-            source.Consumer(above) is var (copy, _) && copy.Is("dup") && copy.Index > source.Index
-            && (copy.Consumer()?.Step == store || IsInitializedBy(copy, store, above: 1));
-    }
-
-    /// <summary>
-    /// Recognises <c>GetOrAdd</c> with a function that sees only the key, and a function of one key that stores its result only if
-    /// <c>TryGetValue</c> has found none. A dictionary of collections is no cache, because its values can change.
-    /// </summary>
-    private static bool FillsCache(Instruction call, MethodBase callee)
-    {
-        if (callee.DeclaringType!.GenericTypeArguments is not [var key, var value]
-            || (FieldContents.IsContainer(value) && !value.IsArray && !IsReadOnly(value)))
-        {
-            return false;
-        }
-
-        var body = Instruction.AllOf(call.Method);
-        if (callee.Name == "GetOrAdd")
-        {
-            return callee.GetParameters() is [_, var factory] && factory.ParameterType != value
-                && body[..call.Index].LastOrDefault(step => step.Is("ldftn"))?.Member is MethodBase function
-                && (function.IsStatic || !FieldContents.FieldsOf(function.DeclaringType!).Any())
-                && !Instruction.AllOf(function).Any(IsChance);
-        }
-
-        var lookUp = Array.FindLastIndex(body[..call.Index], step => step.Member?.Name == "TryGetValue");
-        return lookUp >= 0
-            && call.Method is MethodInfo method && method.ReturnType == value
-            && method.GetParameters() is [var parameter] && parameter.ParameterType == key
-            && body.Count(step => step.Member?.DeclaringType == callee.DeclaringType && IsNamed(step.Member, Writers)) == 1
-            && body[lookUp..call.Index].Any(step => step.Is("ret") || (step.IsJump && step.Number > call.Offset))
-            && !body.Any(IsChance);
-
-        static bool IsReadOnly(Type type) => type.Namespace is "System.Collections.Immutable" or "System.Collections.Frozen"
-            || type.Name.Contains("ReadOnly", StringComparison.Ordinal) || FieldContents.IsLazy(type);
+        var removes = IsNamed(callee, Removers) && !callee.IsStatic && !IsReadOnly(callee.DeclaringType!);
+        return Use.Changes | (isAnswerUsed ? Use.Reads : Use.None) | (counts ? Use.Counts : Use.None) | (removes ? Use.Removes : Use.None);
     }
 }

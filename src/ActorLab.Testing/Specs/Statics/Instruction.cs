@@ -19,7 +19,9 @@ internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpC
 
     private static readonly ConcurrentDictionary<MethodBase, Instruction[]> Bodies = [];
 
-    public bool IsJump => Code.OperandType is OperandType.InlineBrTarget or OperandType.ShortInlineBrTarget;
+    private bool IsJump => Code.OperandType is OperandType.InlineBrTarget or OperandType.ShortInlineBrTarget;
+
+    private Instruction Target => AllOf(Method).First(step => step.Offset == Number);
 
     private int Pops => Member switch
     {
@@ -52,7 +54,7 @@ internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpC
         // Every path has the same depth of stack, so one path is enough.
         for (var count = 0; Pushes > 0 && count < body.Length && step.Index + 1 < body.Length; count++)
         {
-            step = step.Code.FlowControl == FlowControl.Branch ? body.First(next => next.Offset == step.Number) : body[step.Index + 1];
+            step = step.Code.FlowControl == FlowControl.Branch ? step.Target : body[step.Index + 1];
             if (step.Pops > above)
             {
                 return (step, step.Pops == above + 1);
@@ -62,6 +64,53 @@ internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpC
         }
 
         return null;
+    }
+
+    /// <summary>Whether this one runs only if the Boolean that <paramref name="test"/> pushes is false.</summary>
+    public bool RunsOnlyIfFalse(Instruction test)
+    {
+        var body = AllOf(Method);
+        var rest = body.AsSpan(test.Index + 1);
+        var isNegated = false;
+
+        // Code that is not optimised negates a condition with ceq, and passes it through a variable.
+        while (rest is [var first, var second, ..]
+            && ((first.Is("ldc.i4.0") && second.Is("ceq")) || (first.Is("stloc") && second.Is("ldloc") && first.Number == second.Number)))
+        {
+            isNegated ^= second.Is("ceq");
+            rest = rest[2..];
+        }
+
+        if (rest is not [var branch, var next, ..] || !branch.Is("brtrue", "brfalse"))
+        {
+            return false;
+        }
+
+        var (ifTrue, ifFalse) = branch.Is("brtrue") != isNegated ? (branch.Target, next) : (next, branch.Target);
+        return IsReachedFrom(ifFalse, []) && !IsReachedFrom(ifTrue, []);
+
+        bool IsReachedFrom(Instruction step, HashSet<int> seen)
+        {
+            for (; step != this && !step.Is("switch"); step = body[step.Index + 1])
+            {
+                if (!seen.Add(step.Index))
+                {
+                    return false;
+                }
+
+                if (step.IsJump && IsReachedFrom(step.Target, seen))
+                {
+                    return true;
+                }
+
+                if (step.Code.FlowControl is FlowControl.Branch or FlowControl.Return or FlowControl.Throw)
+                {
+                    return false;
+                }
+            }
+
+            return true;
+        }
     }
 
     private static IEnumerable<Instruction> Read(MethodBase method)
@@ -82,7 +131,14 @@ internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpC
                 OperandType.InlineSwitch => (4 + (4 * BitConverter.ToInt32(bytes, at)), 0),
                 _ => (4, BitConverter.ToInt32(bytes, at)),
             };
-            var member = code.OperandType is OperandType.InlineField or OperandType.InlineMethod ? Resolve(method, number) : null;
+            var member = code.OperandType switch
+            {
+                OperandType.InlineField or OperandType.InlineMethod => Resolve(method, number),
+
+                // An expression tree, as in Props.Create(() => new Bank(Balances)), names fields and properties by their tokens.
+                OperandType.InlineTok when Resolve(method, number) is (FieldInfo or MethodInfo) and var named => named,
+                _ => null,
+            };
             yield return FieldSetBy(member) is { } field && code.FlowControl == FlowControl.Call
                 ? new(method, index, offset, field.IsStatic ? OpCodes.Stsfld : OpCodes.Stfld, number, field)
                 : new(method, index, offset, code, number, member);

@@ -5,10 +5,10 @@ using Akka.Actor;
 namespace ActorLab.Testing;
 
 /// <summary>
-/// The nodes of a spec are in one process, so they share static fields, and a crash does not empty them. This fails a spec that may owe
-/// its result to that. It needs three facts about a field: the application's code ran on two nodes, or on two starts of one
+/// The nodes of a spec are in one process, so they share static fields, and a crash does not empty them. A spec that may owe its result
+/// to that is undecided. The check needs three facts about a field: the application's code ran on two nodes, or on two starts of one
 /// (<see cref="ApplicationCode"/>); that code changes the field and reads it (<see cref="FieldUses"/>); and the field's contents have
-/// changed during the spec (<see cref="FieldContents"/>).
+/// changed during the spec (<see cref="FieldContents"/>), or may have changed and changed back.
 /// </summary>
 internal sealed class StaticStateCheck(SpecOptions options)
 {
@@ -50,7 +50,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
             foreach (var (field, first) in _firstContents.Where(pair => !IsHarmless(pair.Key)).OrderBy(pair => NameOf(pair.Key)))
             {
                 var users = _starts.Where(start => codeOf[start].Any(uses.MethodsWith(field).Contains)).ToList();
-                if (users.Count > 1 && FieldContents.Of(field).HasStateSince(first, uses))
+                if (users.Count > 1 && (uses.HoldsPassingState(field) || FieldContents.Of(field).HasStateSince(first, uses)))
                 {
                     throw Failure(field, users.Select(start => start.Node).ToSet());
                 }
@@ -62,9 +62,10 @@ internal sealed class StaticStateCheck(SpecOptions options)
     {
         var users = nodes.Count == 1 ? $"Several starts of {nodes[0]}" : $"The nodes {string.Join(", ", nodes)}";
         return new SpecFailure(
-            $"{users} have shared the static field {NameOf(field)}, which the application changes and reads. A real node has its own, "
-            + "and loses it in a crash, so this spec proves nothing. Keep that state in an actor, a journal or a service of the node. "
-            + "If no result depends on it, or it stands for a database, add "
+            $"The spec is undecided. {users} have shared the static field {NameOf(field)}, which the application changes and reads. "
+            + "A real node has its own, and loses it in a crash. The lab cannot tell whether a result depends on that. "
+            + "If one does, keep the state in an actor, a journal or a service of the node. "
+            + "If none does, or the field stands for a database, add "
             + $"{nameof(SpecOptions.HarmlessStatics)} = [\"{NameOf(field)}\"] to the SpecOptions.");
     }
 
