@@ -268,6 +268,48 @@ internal static class StaticPrograms
         }
     }
 
+    public sealed class Duplicates : Answering
+    {
+        private static readonly ConcurrentDictionary<string, bool> Seen = [];
+
+        protected override object Answer(string name) => IsNew(name);
+
+        private static bool IsNew(string name)
+        {
+            if (Seen.ContainsKey(name))
+            {
+                return false;
+            }
+
+            Seen[name] = true;
+            return true;
+        }
+    }
+
+    public sealed class Guests : Answering
+    {
+        private static readonly ConcurrentDictionary<string, string> Badges = [];
+
+        protected override object Answer(string name) => $"{BadgeOf(name)}, one of {Badges.Count}";
+
+        private static string BadgeOf(string name)
+        {
+            if (!Badges.ContainsKey(name))
+            {
+                Badges[name] = name.ToUpperInvariant();
+            }
+
+            return Badges[name];
+        }
+    }
+
+    public sealed class Gates : Answering
+    {
+        private static readonly ConcurrentDictionary<string, SemaphoreSlim> ByName = [];
+
+        protected override object Answer(string name) => ByName.GetOrAdd(name, _ => new SemaphoreSlim(1)).Wait(0);
+    }
+
     public sealed class AnnouncedOnce : Answering
     {
         private static bool _done;

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
+using System.Text;
 using Akka.Actor;
 using Akka.Event;
 using Akka.Util.Internal;
@@ -60,9 +61,9 @@ internal sealed partial class FieldUses
 
     /// <summary>
     /// Recognises <c>GetOrAdd</c> or <c>GetOrCreate</c> with a function that sees only the key, and a function of one key that stores its
-    /// result only if it has found none. A dictionary of collections is no cache, because its values can change.
+    /// result only if it has found none. A dictionary of collections or locks is no cache, because its values can change.
     /// </summary>
-    private static bool FillsCache(Instruction call, MethodBase callee)
+    private bool FillsCache(Instruction call, MethodBase callee, FieldInfo field)
     {
         var body = Instruction.AllOf(call.Method);
         if (callee.DeclaringType == typeof(CacheExtensions) && callee.Name == "GetOrCreate")
@@ -82,7 +83,8 @@ internal sealed partial class FieldUses
 
         var calls = Array.FindAll(body, step => step.Member?.DeclaringType == callee.DeclaringType);
         return calls.LastOrDefault(step => step.Index < call.Index) is { Member.Name: "TryGetValue" or "ContainsKey" } lookUp
-            && call.RunsOnlyIfFalse(lookUp)
+            && call.RunsOnlyIfFalse(lookUp) && UsesWhatItFinds(lookUp) && !body[call.Index - 1].Is("ldc")
+            && _uses[field].All(IsInThisMethod)
             && call.Method is MethodInfo method && method.ReturnType == value
             && method.GetParameters() is [var parameter] && parameter.ParameterType == key
             && (method.IsStatic || !body.Any(step => step.Is("ldarg.0")))
@@ -90,7 +92,17 @@ internal sealed partial class FieldUses
             && calls.All(step => step == call || step.Member!.Name is "TryGetValue" or "ContainsKey" or "get_Item")
             && !body.Any(IsChance);
 
-        static bool IsFixed(Type type) => !FieldContents.IsContainer(type) || type.IsArray || IsReadOnly(type);
+        static bool IsFixed(Type type) => (!FieldContents.IsContainer(type) || type.IsArray || IsReadOnly(type))
+            && type != typeof(SemaphoreSlim) && type != typeof(Lock) && type != typeof(StringBuilder);
+
+        // A method that only asks whether the key is there finds duplicates, and caches nothing.
+        bool UsesWhatItFinds(Instruction lookUp) => lookUp.Member!.Name == "ContainsKey"
+            ? calls.Any(step => step.Member!.Name == "get_Item")
+            : body.Any(step => step.Is("ldloc") && !step.Is("ldloca") && step.Number == body[lookUp.Index - 1].Number);
+
+        // Any other reader could see which keys have been asked for. A property's field is used through its getter.
+        bool IsInThisMethod(Instruction use) => use.Method == call.Method || use.Method.IsConstructor
+            || (use.Method.IsSpecialName && _uses[use.Method].All(caller => caller.Method == call.Method));
 
         bool SeesOnlyKey() => body[..call.Index].LastOrDefault(step => step.Is("ldftn"))?.Member is MethodBase function
             && (function.IsStatic || !FieldContents.FieldsOf(function.DeclaringType!).Any())

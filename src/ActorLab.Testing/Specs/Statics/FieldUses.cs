@@ -163,7 +163,7 @@ internal sealed partial class FieldUses(MethodBase[] methods)
             return Use.Reads | Use.Changes;
         }
 
-        if (!isFirst || callee.DeclaringType == typeof(Enumerable) || IsNamed(callee, Readers) || FillsCache(call, callee))
+        if (!isFirst || callee.DeclaringType == typeof(Enumerable) || IsNamed(callee, Readers) || FillsCache(call, callee, field))
         {
             return Use.Reads;
         }
