@@ -135,7 +135,7 @@ internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpC
             {
                 OperandType.InlineField or OperandType.InlineMethod => Resolve(method, number),
 
-                // An expression tree, as in Props.Create(() => new Bank(Balances)), names fields and properties by their tokens.
+                // An expression tree, as in Props.Create(() => new Till(Balances)), names fields and properties by their tokens.
                 OperandType.InlineTok when Resolve(method, number) is (FieldInfo or MethodInfo) and var named => named,
                 _ => null,
             };

@@ -32,7 +32,8 @@ public static class ImmutableOrderHooks
         private readonly FieldInfo _bucket = Field(nodeType, DotNetInternals.BucketOfNode);
         private readonly FieldInfo _left = Field(nodeType, DotNetInternals.LeftNode);
         private readonly FieldInfo _right = Field(nodeType, DotNetInternals.RightNode);
-        private readonly FieldInfo _firstItem = Field(bucketType, DotNetInternals.FirstItemOfBucket);
+        private readonly FieldInfo _firstItem =
+            Field(bucketType, IsOfDictionary(bucketType) ? DotNetInternals.FirstPairOfBucket : DotNetInternals.FirstItemOfBucket);
 
         public static HashTree? Of(Type nodeType)
         {
@@ -64,7 +65,10 @@ public static class ImmutableOrderHooks
             return chain;
         }
 
-        private static FieldInfo Field(Type type, string name) => type.GetField(name, BindingFlags.Instance | BindingFlags.NonPublic)!;
+        private static FieldInfo Field(Type type, string row) =>
+            (FieldInfo)type.GetMemberWithSameMetadataDefinitionAs(DotNetInternals.Member(row).Require());
+
+        private static bool IsOfDictionary(Type bucketType) => bucketType.GenericTypeArguments.Length == 2;
 
         /// <returns>The empty node, at which every branch ends.</returns>
         private object Collect(object node, List<object> nodes)
@@ -83,8 +87,7 @@ public static class ImmutableOrderHooks
         private bool HasRandomizedHash(object node)
         {
             var item = _firstItem.GetValue(_bucket.GetValue(node));
-            var isDictionary = bucketType.GenericTypeArguments.Length == 2;
-            var key = isDictionary ? _firstItem.FieldType.GetProperty(nameof(KeyValuePair<,>.Key))!.GetValue(item) : item;
+            var key = IsOfDictionary(bucketType) ? _firstItem.FieldType.GetProperty(nameof(KeyValuePair<,>.Key))!.GetValue(item) : item;
             var hash = (int)_hash.GetValue(node)!;
             return key switch
             {
