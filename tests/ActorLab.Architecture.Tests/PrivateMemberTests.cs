@@ -17,7 +17,7 @@ public sealed partial class PrivateMemberTests
         "ProgramTimers",
 
         // Protected members, which are part of a public API.
-        "StoreClasses", "FaultyJournals", "FieldsShape",
+        "StoreClasses", "FaultyJournals", "FieldsShape", "ImmutableOrderHooks",
 
         // The user's types, and the lab's own.
         "Descriptions", "ShapeRules", "FormText", "MethodRunner", "Mutant", "HookSwitch", "ObjectText", "Holders",
