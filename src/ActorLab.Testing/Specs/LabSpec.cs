@@ -37,7 +37,7 @@ public sealed class LabSpec : IAsyncDisposable
         Stores = options.IsPlain ? new SpecStores(_folder.Path) : null;
 
         // A simulation has moved the static fields, and gives each run its own.
-        _statics = options.IsPlain && !SimulatedTests.IsInSimulation ? new StaticStateCheck(options) : null;
+        _statics = options.IsPlain && !AppContext.TryGetSwitch("ActorLab.IsSimulated", out _) ? new StaticStateCheck(options) : null;
         Dice = new Random(_seed);
     }
 

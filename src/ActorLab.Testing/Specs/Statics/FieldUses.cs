@@ -70,7 +70,7 @@ internal sealed partial class FieldUses(MethodBase[] methods)
         field.DeclaringType is { ContainsGenericParameters: false } type
         && !type.IsDefined(typeof(CompilerGeneratedAttribute))
         && !field.IsDefined(typeof(ThreadStaticAttribute))
-        && !type.IsAssignableTo(typeof(MultiNodeLabSpec))
+        && !ApplicationCode.WithBases(type).Any(part => part.BaseType?.Assembly == typeof(LabSpec).Assembly) // a spec
         && !type.GetMethods().Any(method => method.IsDefined(typeof(FactAttribute)));
 
     private static bool IsStore(Instruction step) => step.Is("stsfld", "stfld");
