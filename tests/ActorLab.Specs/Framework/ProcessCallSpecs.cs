@@ -20,8 +20,9 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
     [InlineData(typeof(OwnerByHash), "OwnerByHash.Answer uses a hash code")]
     [InlineData(typeof(OwnerByTuple), "OwnerByTuple.Answer uses a hash code")]
     [InlineData(typeof(OwnerInLambda), "OwnerInLambda.Answer uses a hash code")]
-    [InlineData(typeof(FirstLeads), "FirstLeads.Answer picks by position")]
-    [InlineData(typeof(FirstKeyLeads), "FirstKeyLeads.Answer picks by position")]
+    [InlineData(typeof(OwnerByPackage), "Partitions.Of uses a hash code")]
+    [InlineData(typeof(FirstLeads), "FirstLeads.Answer depends on the order")]
+    [InlineData(typeof(FirstKeyLeads), "FirstKeyLeads.Answer depends on the order")]
     [InlineData(typeof(KeptInAppContext), "KeptInAppContext.Answer uses AppContext")]
     public async Task What_only_one_process_has_in_common_leaves_the_spec_undecided(Type actor, string reason)
     {
@@ -30,6 +31,20 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
         var failure = await Assert.ThrowsAsync<SpecFailure>(() => spec.RunOn(spec.Names, Ask));
 
         Assert.StartsWith($"The spec is undecided. {reason}", failure.Message, StringComparison.Ordinal);
+    }
+
+    public static TheoryData<string> UsesOfOrder => [.. HashOrderPrograms.NamesIn(typeof(HashOrderPrograms.Wrong))];
+
+    [Theory(Timeout = LabSpec.Limit)]
+    [MemberData(nameof(UsesOfOrder))]
+    public async Task A_result_that_depends_on_the_order_of_a_hash_collection_leaves_the_spec_undecided(string method)
+    {
+        var others = HashOrderPrograms.NamesIn(typeof(HashOrderPrograms.Wrong)).Except([method]).Select(other => $"Wrong.{other}");
+        await using var spec = await LabSpec.Start(output, With(typeof(HashOrderPrograms.Wrong)) with { HarmlessStatics = [.. others] });
+
+        var failure = await Assert.ThrowsAsync<SpecFailure>(() => spec.RunOn(spec.Names, Ask));
+
+        Assert.StartsWith($"The spec is undecided. Wrong.{method} depends on the order", failure.Message, StringComparison.Ordinal);
     }
 
     [Theory(Timeout = LabSpec.Limit)]
@@ -50,6 +65,7 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
 
     [Theory(Timeout = LabSpec.Limit)]
     [InlineData(typeof(SameInEveryProcess), "")]
+    [InlineData(typeof(HashOrderPrograms.Right), "")]
     [InlineData(typeof(OwnerByHash), "OwnerByHash.Answer")]
     [InlineData(typeof(SavesToInterface), "SavesToInterface.PostStop")]
     public async Task Code_that_needs_no_common_process_or_is_declared_harmless_passes(Type actor, string harmless)
@@ -84,6 +100,11 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
     private sealed class OwnerInLambda : Answering
     {
         protected override object Answer(string name) => Enumerable.Range(1, 2).MaxBy(node => HashCode.Combine(name, node));
+    }
+
+    private sealed class OwnerByPackage : Answering
+    {
+        protected override object Answer(string name) => CompanyLibrary.Partitions.Of(name);
     }
 
     private sealed class FirstLeads : Answering

@@ -1,6 +1,8 @@
 using Akka.Actor;
 using Akka.Hosting;
+using CompanyLibrary;
 using Microsoft.Extensions.DependencyInjection;
+using Nito.Collections;
 using static ActorLab.Specs.Framework.StaticPrograms;
 
 namespace ActorLab.Specs.Framework;
@@ -42,6 +44,9 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
     [InlineData(typeof(Parcels), "Parcels.Waiting")]
     [InlineData(typeof(OrderIds), "OrderIds._last")]
     [InlineData(typeof(NamesAsIds), "NamesAsIds._last")]
+    [InlineData(typeof(CountsInPackage), "Sequence._last")]
+    [InlineData(typeof(StoresInPackage), "InMemory.Visits")]
+    [InlineData(typeof(KeepsObjectOfPackage), "KeepsObjectOfPackage.Recent")]
     public async Task State_in_a_static_field_leaves_the_spec_undecided(Type actor, string field)
     {
         await using var spec = await LabSpec.Start(output, With(actor));
@@ -69,6 +74,7 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
     [InlineData(typeof(FilledOnce))]
     [InlineData(typeof(Pool))]
     [InlineData(typeof(Labels))]
+    [InlineData(typeof(UsesCachesOfPackages))]
     public async Task A_field_that_changes_no_result_passes(Type actor)
     {
         await using var spec = await LabSpec.Start(output, With(actor));
@@ -150,6 +156,44 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
         {
             await actor.Ask("ann", Patience.Usual);
             await actor.Ask($"{Guid.NewGuid()}", Patience.Usual);
+        }
+    }
+
+    private sealed class CountsInPackage : Answering
+    {
+        protected override object Answer(string name) => Sequence.Next();
+    }
+
+    private sealed class StoresInPackage : Answering
+    {
+        private readonly ISessions[] _sessions = [SessionStores.Open()];
+
+        protected override object Answer(string name) => _sessions[0].Visit(name);
+    }
+
+    private sealed class KeepsObjectOfPackage : Answering
+    {
+        private static readonly Deque<string> Recent = new();
+
+        protected override object Answer(string name)
+        {
+            lock (Recent)
+            {
+                Recent.AddToBack(name);
+                return Recent.Count;
+            }
+        }
+    }
+
+    private sealed class UsesCachesOfPackages : Answering
+    {
+        private readonly Deque<string> _recent = new();
+
+        protected override object Answer(string name)
+        {
+            _recent.AddToBack(Spelling.Normalize(name));
+            Serilog.Log.Information("Asked by {Name}", name);
+            return Newtonsoft.Json.JsonConvert.SerializeObject(_recent) + new YamlDotNet.Serialization.Serializer().Serialize(name);
         }
     }
 

@@ -6,7 +6,10 @@ using Akka.Actor;
 
 namespace ActorLab.Testing;
 
-/// <summary>Finds the application's methods that an actor or a start-up function may call. Packages are not the application's.</summary>
+/// <summary>
+/// Finds the application's methods that an actor or a start-up function may call. Its packages count as its code, unless they are
+/// well-known infrastructure.
+/// </summary>
 internal sealed class ApplicationCode
 {
     public const BindingFlags DeclaredInstance =
@@ -15,15 +18,33 @@ internal sealed class ApplicationCode
     /// <summary>A generic method that calls itself with ever larger types has no end.</summary>
     private const int MaxMethods = 50_000;
 
+    /// <summary>The starts of the names of assemblies whose static fields are only caches, pools, logs and metrics.</summary>
+    private static readonly string[] Infrastructure =
+    [
+        "System", "Microsoft", "FSharp", "mscorlib", "netstandard", "Akka", "Petabridge", "Phobos", "DotNetty", "Reactive.Streams",
+        "xunit", "nunit", "testhost", "FluentAssertions", "AwesomeAssertions", "Shouldly", "Moq", "NSubstitute", "FakeItEasy", "Castle",
+        "Bogus", "AutoFixture", "CsCheck", "FsCheck", "Testcontainers",
+        "Newtonsoft", "Hyperion", "Google", "Grpc", "protobuf-net", "MessagePack", "MemoryPack", "YamlDotNet", "CsvHelper",
+        "Serilog", "NLog", "log4net", "OpenTelemetry", "Prometheus", "Sentry", "HdrHistogram", "Spectre",
+        "Npgsql", "MySql", "MySqlConnector", "Oracle", "SQLitePCLRaw", "Dapper", "linq2db", "LightningDB", "MongoDB", "Marten",
+        "StackExchange", "Confluent", "RabbitMQ", "NATS", "Azure", "AWSSDK",
+        "Autofac", "AutoMapper", "FluentValidation", "MediatR", "Polly", "NodaTime", "Humanizer", "LanguageExt", "BouncyCastle",
+    ];
+
     private static readonly HashSet<string> ProjectFiles = ReadProjectFiles();
     private static readonly ConcurrentDictionary<Assembly, bool> IsOwn = [];
+    private static readonly ConcurrentDictionary<Assembly, bool> IsBuiltHere = [];
 
     private readonly Dictionary<MethodBase, MethodBase[]> _callees = [];
 
     public static bool Owns(Type? type) => type is { HasElementType: false } && IsOwn.GetOrAdd(type.Assembly, assembly =>
         HasSpecs(assembly)
-        || (ProjectFiles.Contains(assembly.ManifestModule.ScopeName)
-            && !assembly.FullName!.StartsWith("ActorLab.", StringComparison.Ordinal)));
+        || (!assembly.IsDynamic && !IsNamed(assembly, "ActorLab")
+            && (IsProject(assembly) || !Infrastructure.Any(start => IsNamed(assembly, start)))));
+
+    /// <summary>A package may do by reflection or in native code what its instructions do not show.</summary>
+    public static bool IsInProject(Type? type) =>
+        Owns(type) && IsBuiltHere.GetOrAdd(type!.Assembly, assembly => IsProject(assembly) || HasSpecs(assembly));
 
     public static bool HasSpecs(Assembly assembly) =>
         assembly.GetReferencedAssemblies().Any(name => name.Name == typeof(LabSpec).Assembly.GetName().Name);
@@ -62,8 +83,8 @@ internal sealed class ApplicationCode
     private static IEnumerable<MethodBase> CalleesOf(Instruction instruction) => instruction.Member switch
     {
         ConstructorInfo { DeclaringType: var type } when instruction.Code == OpCodes.Newobj => IsActor(type!) ? [] : EntriesOf(type!),
-        MethodInfo { IsGenericMethod: true } method when !Owns(method.DeclaringType) =>
-            method.GetGenericArguments().Where(type => !IsActor(type)).SelectMany(type => EntriesOf(type, IsRegistration(method))),
+        MethodInfo { IsGenericMethod: true } method when !IsInProject(method.DeclaringType) => method.GetGenericArguments()
+            .Where(type => !IsActor(type)).SelectMany(type => EntriesOf(type, IsRegistration(method))).Append(method),
         MethodBase method => [method],
 
         // The object in a static field may be known only by its interface.
@@ -80,6 +101,11 @@ internal sealed class ApplicationCode
         from method in part.GetMembers(DeclaredInstance).OfType<MethodBase>()
         where method.IsConstructor || method.IsVirtual || (isService && method is { IsPublic: true, IsSpecialName: false })
         select method;
+
+    private static bool IsProject(Assembly assembly) => ProjectFiles.Contains(assembly.ManifestModule.ScopeName);
+
+    private static bool IsNamed(Assembly assembly, string start) =>
+        $"{assembly.GetName().Name}.".StartsWith($"{start}.", StringComparison.OrdinalIgnoreCase);
 
     private static bool IsActor(Type type) => type.IsAssignableTo(typeof(ActorBase));
 

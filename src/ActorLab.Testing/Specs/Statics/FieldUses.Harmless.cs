@@ -17,6 +17,10 @@ internal sealed partial class FieldUses
     private static readonly string[] SourcesOfChance =
         ["NewGuid", "CreateVersion7", "Next", "get_Now", "get_UtcNow", "GetUtcNow", "get_Self", "get_Sender", "get_Context", "Increment"];
 
+    /// <summary>Whether the value that an instruction pushes goes only into the text of a log.</summary>
+    public bool IsOnlyLogged(Instruction source) =>
+        source.Consumer()?.Step is { } step && step.Member?.Name != "ActorOf" && LabelsMadeBy(step)?.All(IsOnlyLogged) == true;
+
     private static bool IsChance(Instruction step) => step.Member is MethodInfo callee && IsNamed(callee, SourcesOfChance);
 
     private static bool IsNumber(FieldInfo field) => field.FieldType.IsPrimitive || field.FieldType == typeof(AtomicCounter);

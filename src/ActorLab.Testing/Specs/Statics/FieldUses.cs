@@ -37,6 +37,10 @@ internal sealed partial class FieldUses(MethodBase[] methods)
 
     public IEnumerable<MethodBase> MethodsWith(FieldInfo field) => _uses[field].Select(step => step.Method);
 
+    public IEnumerable<Instruction> Of(MemberInfo? member) => _uses[member];
+
+    public bool HasUnseenCallers(MethodBase method) => method.IsVirtual || !_uses.Contains(method);
+
     public bool HoldsState(FieldInfo field) => UseOf(field).HasFlag(Use.Reads | Use.Changes);
 
     /// <summary>Whether it holds state that may come and go between two looks at its contents, as in a set of locks.</summary>
@@ -157,8 +161,6 @@ internal sealed partial class FieldUses(MethodBase[] methods)
         };
 
         Use FollowAll(IEnumerable<Instruction> loads) => loads.Aggregate(Use.None, (all, load) => all | Follow(load, field, seen));
-
-        bool HasUnseenCallers(MethodBase method) => method.IsVirtual || !_uses.Contains(method);
     }
 
     private Use UseByCall(Instruction call, MethodBase callee, bool isFirst, FieldInfo field, HashSet<(Instruction, int)> seen)

@@ -32,7 +32,7 @@ internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpC
         _ => null,
     };
 
-    private bool IsJump => Code.OperandType is OperandType.InlineBrTarget or OperandType.ShortInlineBrTarget;
+    public bool IsJump => Code.OperandType is OperandType.InlineBrTarget or OperandType.ShortInlineBrTarget;
 
     private Instruction Target => AllOf(Method).First(step => step.Offset == Number);
 
@@ -59,7 +59,10 @@ internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpC
     /// <summary>The instruction that takes the value which this one pushes, and whether the value is its first operand.</summary>
     /// <param name="above">How many values this one pushes above that value.</param>
     /// <returns>Null if this one pushes nothing, or if nothing takes the value.</returns>
-    public (Instruction Step, bool IsFirst)? Consumer(int above = 0)
+    public (Instruction Step, bool IsFirst)? Consumer(int above = 0) => Operand(above) is var (step, place) ? (step, place == 0) : null;
+
+    /// <summary>As <see cref="Consumer"/>, with the place of the value among the operands, from 0.</summary>
+    public (Instruction Step, int Place)? Operand(int above = 0)
     {
         var body = AllOf(Method);
         var step = this;
@@ -70,7 +73,7 @@ internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpC
             step = step.Code.FlowControl == FlowControl.Branch ? step.Target : body[step.Index + 1];
             if (step.Pops > above)
             {
-                return (step, step.Pops == above + 1);
+                return (step, step.Pops - above - 1);
             }
 
             above += step.Pushes - step.Pops;
@@ -128,7 +131,7 @@ internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpC
 
     private static IEnumerable<Instruction> Read(MethodBase method)
     {
-        var bytes = method.GetMethodBody()?.GetILAsByteArray() ?? [];
+        var bytes = BytesOf(method);
         for (int offset = 0, index = 0; offset < bytes.Length; index++)
         {
             var code = Codes[bytes[offset] == 0xFE ? (short)(0xFE00 | bytes[offset + 1]) : bytes[offset]];
@@ -157,6 +160,18 @@ internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpC
                 ? new(method, index, offset, field.IsStatic ? OpCodes.Stsfld : OpCodes.Stfld, number, field)
                 : new(method, index, offset, code, number, member);
             offset = at + size;
+        }
+    }
+
+    private static byte[] BytesOf(MethodBase method)
+    {
+        try
+        {
+            return method.GetMethodBody()?.GetILAsByteArray() ?? [];
+        }
+        catch (Exception error) when (error is IOException or TypeLoadException)
+        {
+            return []; // A variable has a type of a missing library, so the method cannot run.
         }
     }
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
@@ -26,10 +25,10 @@ internal static class ProcessCalls
     ];
 
     /// <summary>Says what the instruction takes from the process, which real nodes would not have in common; null if nothing.</summary>
-    public static string? SharedBy(Instruction step) => step switch
+    public static string? SharedBy(Instruction step, HashOrder order) => step switch
     {
         _ when IsRandomizedHash(step) => "uses a hash code that differs in every process",
-        _ when PicksByHashOrder(step) => "picks by position from an immutable hash collection, whose order differs in every process",
+        _ when order.Matters(step) => "depends on the order of an immutable hash collection, which differs in every process",
         _ when UsesStateOfLibrary(step) => $"uses {step.Member!.DeclaringType!.Name}, of which every process has its own",
         _ => null,
     };
@@ -39,8 +38,8 @@ internal static class ProcessCalls
     {
         FieldInfo { DeclaringType: { } type } when step.Code == OpCodes.Stfld => ApplicationCode.Owns(type) && !step.Method.IsConstructor
             && !type.IsAssignableTo(typeof(ActorBase)) && !type.IsDefined(typeof(CompilerGeneratedAttribute)),
-        MethodInfo { DeclaringType: { } type } callee when ApplicationCode.Owns(type) => callee.IsAbstract || IsDelegate(type),
-        MethodInfo { DeclaringType: { } type } callee => IsDelegate(type)
+        MethodInfo { DeclaringType: { } type } callee when ApplicationCode.IsInProject(type) => callee.IsAbstract || IsDelegate(type),
+        MethodInfo { DeclaringType: { } type } callee => IsDelegate(type) || (callee.IsAbstract && ApplicationCode.Owns(type))
             || (Writers.Any(name => callee.Name.StartsWith(name, StringComparison.Ordinal)) && MayBeStore(type)),
         _ => false,
     };
@@ -75,17 +74,6 @@ internal static class ProcessCalls
         var isOfThis = before.Code == OpCodes.Ldarg_0 && !step.Method.IsStatic;
         var isStable = hashed.IsEnum || (hashed is { IsValueType: true, IsGenericType: false } && !ApplicationCode.Owns(hashed));
         return !isOfThis && !isStable;
-    }
-
-    private static bool PicksByHashOrder(Instruction step)
-    {
-        var collection = step.Member is MethodInfo { Name: "get_Keys" or "get_Values" } view ? view.DeclaringType : step.LoadedType;
-        return collection is { IsGenericType: true, GenericTypeArguments: [var key, ..] } && key == typeof(string)
-            && collection.GetGenericTypeDefinition() is var open
-            && (open == typeof(ImmutableHashSet<>) || open == typeof(ImmutableDictionary<,>))
-            && step.Consumer() is ({ Member: MethodInfo consumer }, true) && consumer.DeclaringType == typeof(Enumerable)
-            && (consumer.Name is "ElementAt" or "ElementAtOrDefault" or "Take" or "Skip"
-                || (consumer.Name is "First" or "FirstOrDefault" or "Last" or "LastOrDefault" && consumer.GetParameters().Length == 1));
     }
 
     /// <summary>Such as <c>MemoryCache.Default</c>, or the data of <see cref="AppContext"/>.</summary>

@@ -67,7 +67,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
             }
 
             RequireNothingOfProcess(codeOf.Values.SelectMany(code => code).CountBy(method => method)
-                .Where(starts => starts.Value > 1).Select(starts => starts.Key));
+                .Where(starts => starts.Value > 1).Select(starts => starts.Key), new HashOrder(uses));
             foreach (var start in _starts.Where(start => start.HasCrashed))
             {
                 RequireNothingStoredAtStop(start);
@@ -75,11 +75,12 @@ internal sealed class StaticStateCheck(SpecOptions options)
         }
     }
 
-    private void RequireNothingOfProcess(IEnumerable<MethodBase> codeOfSeveralStarts)
+    private void RequireNothingOfProcess(IEnumerable<MethodBase> codeOfSeveralStarts, HashOrder order)
     {
         foreach (var method in codeOfSeveralStarts.Where(method => !IsHarmless(method)).OrderBy(NameOf))
         {
-            if (Instruction.AllOf(method).Select(ProcessCalls.SharedBy).OfType<string>().FirstOrDefault() is { } reason)
+            var reasons = Instruction.AllOf(method).Select(step => ProcessCalls.SharedBy(step, order));
+            if (reasons.OfType<string>().FirstOrDefault() is { } reason)
             {
                 throw new SpecFailure(
                     $"The spec is undecided. {NameOf(method)} {reason}, but the nodes of a spec are in one. "
