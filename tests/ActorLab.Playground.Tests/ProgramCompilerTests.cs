@@ -112,7 +112,8 @@ public sealed class ProgramCompilerTests
     [InlineData("<Project", "App.csproj is not valid XML")]
     [InlineData("""<!DOCTYPE p [<!ENTITY e SYSTEM "Program.cs">]><Project>&e;</Project>""", "App.csproj is not valid XML")]
     [InlineData("""<Project Sdk="Microsoft.NET.Sdk" />""", "None of these files is a program")]
-    [InlineData("""<Project Sdk="Microsoft.NET.Sdk"><ProjectReference Include="App.csproj" /></Project>""", "in a circle")]
+    [InlineData("""<Project Sdk="Microsoft.NET.Sdk.Worker"><ItemGroup><ProjectReference Include="App.csproj" /></ItemGroup></Project>""",
+        "in a circle")]
     public void A_project_file_that_cannot_be_used_is_refused(string project, string sentence) => Assert.Contains(
         sentence, Assert.Throws<BadInput>(() => Compile(("App.csproj", project), ("Program.cs", Hello))).Message, StringComparison.Ordinal);
 

@@ -38,7 +38,7 @@ internal static class AkkaSteps
         await page.WaitForFunctionAsync(
             """
             name => document.querySelector("run-code").work?.key.endsWith(`drop:${name}`)
-              && /runs\.|to its end|ended early|not compile|did not run/.test(document.querySelector("run-code [role=status]").textContent)
+              && /runs\.|to its end|ended early|not compile|not run/.test(document.querySelector("run-code [role=status]").textContent)
             """,
             name);
         await page.EvaluateAsync("""document.querySelector("run-player[data-subject=akka]").backend.pause()""");

@@ -129,6 +129,42 @@ public sealed class DroppedProgramSpecs
         Assert.Empty(site.Errors);
     }
 
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "CI")]
+    public async Task The_reader_chooses_among_the_programs_of_a_folder_and_drops_new_settings_on_them()
+    {
+        const string Status = "run-code [role=status]";
+        var project = """
+            <Project Sdk="Microsoft.NET.Sdk.Worker"><ItemGroup><PackageReference Include="Dapper" /></ItemGroup></Project>
+            """u8.ToArray();
+        await using var site = await ServedSite.Start();
+        var page = await site.Open();
+        await Drop(page, "appsettings.json", [.. "{}"u8]);
+        await page.Shows("page-notice", "These are only settings.");
+
+        await Drop(page, "town.zip", ZipOf(
+            ("Town/Archive/Archive.csproj", project), ("Town/Archive/Program.cs", [.. "using Dapper; return 0;"u8]),
+            ("Town/Bakery/Bakery.csproj", project), ("Town/Bakery/appsettings.json", [.. "[\"rye\"]"u8]),
+            ("Town/Bakery/Program.cs", [.. """Console.WriteLine(File.ReadAllText("appsettings.json"));"""u8]),
+            ("Town/Cinema/Cinema.csproj", project), ("Town/Cinema/Program.cs", [.. """Console.WriteLine("Lights out.");"""u8])));
+        await page.Shows("run-code .mistake", "Archive is left out.");
+        await page.Shows(Output, "Lights out.");
+
+        await page.ClickAsync("[aria-label='Run only Archive']");
+        await page.Shows(Status, "It cannot run in the tab.");
+
+        await page.ClickAsync("[aria-label='Run only Bakery']");
+        await page.Shows(Status, "has run to its end");
+        await Drop(page, "appsettings.json", [.. "[\"spelt\"]"u8]);
+        await page.Shows(Output, "spelt");
+
+        await page.ReloadAsync();
+        await page.ClickAsync("run-code .primary");
+        await page.Shows(Output, "spelt");
+        Assert.Equal("Bakery/Bakery.csproj", await page.Locator(".programs :checked").InputValueAsync());
+        Assert.Empty(site.Errors);
+    }
+
     private static int DirectoryOf(byte[] zip) => zip.AsSpan().LastIndexOf("PK\u0001\u0002"u8);
 
     private static byte[] ZipOfEmptyFiles(int count) =>

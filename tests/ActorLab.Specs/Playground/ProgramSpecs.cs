@@ -21,6 +21,10 @@ public sealed class ProgramSpecs
     public Task Unstable_hashes_and_a_forgotten_reply_are_not_hidden() => Play("hash-code-shards", "set-order", "forgotten-reply");
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "CI")]
+    public Task A_project_is_built_and_started_with_its_own_settings() => Play("project-settings");
+
+    [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
     public Task Each_program_does_what_it_would_do_as_a_process() =>
         Play([.. new DirectoryInfo(ProgramsFolder).GetDirectories().Select(folder => folder.Name).Order()]);

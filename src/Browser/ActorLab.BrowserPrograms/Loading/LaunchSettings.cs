@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorLab.Agent;
+using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Playground;
 
@@ -29,7 +30,7 @@ internal static class LaunchSettings
                 .FirstOrDefault(known => known?.TextOrNull("commandName") == "Project");
             return profile is null ? plain : plain with
             {
-                Arguments = [.. CommandLine.Split(profile.TextOrNull("commandLineArgs") ?? "")],
+                Arguments = [.. LaunchArguments.Split(profile.TextOrNull("commandLineArgs") ?? "")],
                 Environment = profile.Object("environmentVariables").ToDictionary(pair => pair.Key, pair => $"{pair.Value}"),
             };
         }

@@ -16,6 +16,9 @@ internal static class NodeFolder
 
     public static string Of(string node) => $"{Root}/{node}";
 
+    /// <summary>Where its assemblies would be. As under <c>dotnet run</c>, that is not its current folder.</summary>
+    public static string OutputOf(string node) => $"{Of(node)}/{ProgramProject.OutputFolder}";
+
     /// <summary>Erases all that earlier runs have written, also outside their folders. Else a run would not repeat.</summary>
     public static void EraseAll()
     {
@@ -34,8 +37,8 @@ internal static class NodeFolder
         }
     }
 
-    /// <summary>Unless the node has run before, gives it the files of its project, and those of the libraries.</summary>
-    public static void Fill(string node, Assembly program, IEnumerable<Assembly> all)
+    /// <summary>Unless the node has run before, gives it the files of its project, and those that a build copies to its output.</summary>
+    public static void Fill(string node, Assembly program)
     {
         if (Directory.Exists(Of(node)))
         {
@@ -43,18 +46,15 @@ internal static class NodeFolder
         }
 
         Directory.CreateDirectory($"{Of(node)}/tmp");
-        foreach (var assembly in all.Where(other => other.EntryPoint is null).Append(program))
+        Directory.CreateDirectory(OutputOf(node));
+        var files = program.GetManifestResourceNames().Where(name => name.StartsWith(ProgramAssembly.FilePrefix, StringComparison.Ordinal));
+        foreach (var name in files)
         {
-            var files = assembly.GetManifestResourceNames()
-                .Where(name => name.StartsWith(ProgramAssembly.FilePrefix, StringComparison.Ordinal));
-            foreach (var name in files)
-            {
-                var path = Path.Combine(Of(node), name[ProgramAssembly.FilePrefix.Length..]);
-                Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-                using var content = assembly.GetManifestResourceStream(name)!;
-                using var file = File.Create(path);
-                content.CopyTo(file);
-            }
+            var path = Path.Combine(Of(node), name[ProgramAssembly.FilePrefix.Length..]);
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            using var content = program.GetManifestResourceStream(name)!;
+            using var file = File.Create(path);
+            content.CopyTo(file);
         }
     }
 }

@@ -35,6 +35,12 @@ internal sealed class ProgramProcess
     /// <summary>Those that shut down when the process exits.</summary>
     private readonly List<ActorSystem> _withExitHooks = [];
 
+    /// <summary>What <c>Main</c> has returned, or <c>Exit</c> was given. It wins over <see cref="Environment.ExitCode"/>.</summary>
+    private int? _givenExitCode;
+
+    /// <summary>Its <see cref="Environment.ExitCode"/>, while other code runs.</summary>
+    private int _setExitCode;
+
     public ProgramProcess(
         LiveCluster cluster, RunningNode node, LoadedProgram program, NodeStart start, SystemSettings settings, OwnLog log)
     {
@@ -64,6 +70,8 @@ internal sealed class ProgramProcess
 
     public string Folder => NodeFolder.Of(Name);
 
+    public string OutputFolder => NodeFolder.OutputOf(Name);
+
     public Dictionary<string, string> Variables { get; }
 
     public ProgramInput Input { get; } = new();
@@ -77,7 +85,7 @@ internal sealed class ProgramProcess
 
     public bool IsReading => Input.IsAwaited && !HasEnded;
 
-    public int ExitCode { get; private set; }
+    public int ExitCode => _givenExitCode ?? (_entered == this ? Environment.ExitCode : _setExitCode);
 
     /// <summary>What its <c>Main</c> has thrown, as a sentence; null if nothing.</summary>
     public string? Crash { get; private set; }
@@ -88,7 +96,7 @@ internal sealed class ProgramProcess
         var statics = new StaticFields();
         owner.Entered = () =>
         {
-            _entered = null;
+            SwitchTo(null);
             statics.Enter();
         };
         owner.Entered();
@@ -97,7 +105,7 @@ internal sealed class ProgramProcess
     /// <summary>Akka's threads are in the background, so the process ends when its <c>Main</c> does.</summary>
     public async Task Run()
     {
-        NodeFolder.Fill(Name, Start.Program, _program.Assemblies);
+        NodeFolder.Fill(Name, Start.Program);
         await Task.WhenAny(RunMain(), _exit.Task).ConfigureAwait(false);
         _log.Flush(Name);
     }
@@ -105,7 +113,7 @@ internal sealed class ProgramProcess
     /// <summary>Ends the process at once, and leaves the running step by an exception.</summary>
     public void Exit(int code)
     {
-        ExitCode = code;
+        _givenExitCode = code;
         _log.Flush(Name);
         _cluster.End(_node, isOrderly: true);
         throw new OperationCanceledException($"{Name} has exited.");
@@ -175,9 +183,20 @@ internal sealed class ProgramProcess
             ? WithoutWrappers(inner)
             : error;
 
+    /// <summary>The tab has one <see cref="Environment.ExitCode"/>, so it holds that of the process whose code is running.</summary>
+    private static void SwitchTo(ProgramProcess? next)
+    {
+        if (next != _entered)
+        {
+            _entered?._setExitCode = Environment.ExitCode;
+            Environment.ExitCode = next?._setExitCode ?? 0;
+            _entered = next;
+        }
+    }
+
     private void Enter()
     {
-        _entered = this;
+        SwitchTo(this);
         _statics.Enter();
     }
 
@@ -216,7 +235,7 @@ internal sealed class ProgramProcess
             object[] arguments = main.GetParameters().Length == 0 ? [] : [Start.Manifest.Arguments.ToArray()];
             var result = main.Invoke(null, BindingFlags.DoNotWrapExceptions, null, arguments, null);
             await (result as Task ?? Task.CompletedTask).ConfigureAwait(false);
-            ExitCode = result switch { Task<int> task => task.Result, int code => code, _ => 0 };
+            _givenExitCode ??= result switch { Task<int> task => task.Result, int code => code, _ => null };
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {

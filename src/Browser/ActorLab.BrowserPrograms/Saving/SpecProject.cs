@@ -36,7 +36,8 @@ internal static class SpecProject
         }
 
         var references = new List<string>();
-        foreach (var project in projects.Where(project => !project.IsDescription))
+        var compiled = Array.ConvertAll(program.Assemblies, LoadedProgram.NameOf);
+        foreach (var project in projects.Where(project => !project.IsDescription && compiled.Contains(project.Name)))
         {
             var path = ProjectFile.IsSource(project.Path) ? $"src/{project.Name}.csproj" : $"src/{project.Path}";
             if (ProjectFile.IsSource(project.Path))

@@ -22,20 +22,18 @@ internal static class MissingPackages
     private static readonly string[] OfSockets =
         ["Tcp.Bind", "Tcp.Connect", "Udp.Bind", "Udp.SimpleSender", "TcpStream", "TcpListener", "TcpClient", "UdpClient", "HttpClient"];
 
-    /// <summary>A program that refers to a cluster's packages may still run without a cluster.</summary>
-    private static readonly string[] OfClusters = ["WithClustering", "ProviderSelection.Cluster", "ClusterActorRefProvider"];
-
     public static bool MayLackLibrary(List<Diagnostic> errors) => errors.Exists(error => OfUnknownNames.Contains(error.Id));
 
-    /// <param name="project">What was compiled.</param>
-    /// <param name="packages">Its own, and those of the projects that it refers to.</param>
+    /// <summary>The parts of .NET that the errors ask for, which the compiler was not given.</summary>
+    public static IEnumerable<string> ForwardedTo(List<Diagnostic> errors) => errors.Where(error => error.Id is "CS0012" or "CS1069")
+        .Select(error => Regex.Match(error.GetMessage(), @"'(System\.[\w.]+), Version=").Groups[1].Value).Where(name => name != "");
+
+    /// <param name="packages">Those of a program and of the projects that it refers to.</param>
     /// <param name="compilation">With all libraries of the tab.</param>
     /// <param name="errors">Of that.</param>
-    /// <param name="files">All of the program.</param>
+    /// <param name="advice">How else to run the program.</param>
     /// <returns>Null if the errors are the reader's own.</returns>
-    public static Mistake? Explain(
-        ProgramProject project, IEnumerable<PackageUse> packages, Compilation compilation, List<Diagnostic> errors,
-        Dictionary<string, string> files)
+    public static Mistake? Explain(List<PackageUse> packages, Compilation compilation, List<Diagnostic> errors, string advice)
     {
         var lacking = packages.Where(package => !ProgramLibraries.Has(package.Name)).ToList();
         var culprit = errors.Select(error => CulpritOf(error, lacking, compilation)).FirstOrDefault(found => found is not null);
@@ -44,12 +42,12 @@ internal static class MissingPackages
             return null;
         }
 
-        return Needs(culprit with { Name = IsOfAspNet(culprit.Name) ? AspNet : culprit.Name }, project, files);
+        return Needs(culprit with { Name = IsOfAspNet(culprit.Name) ? AspNet : culprit.Name }, advice);
     }
 
     /// <summary>Code that uses sockets compiles, and the rest of its program may work, so this is a warning.</summary>
     /// <returns>Null if the project does not use any.</returns>
-    public static Mistake? WarnOfSockets(ProgramProject project, Compilation compilation, Dictionary<string, string> files)
+    public static Mistake? WarnOfSockets(Compilation compilation, Func<string> advice)
     {
         var trees = compilation.SyntaxTrees.Where(tree => Array.Exists(OfSockets, $"{tree}".Contains));
         var use = trees.SelectMany(tree => tree.GetRoot().DescendantNodes()).FirstOrDefault(node =>
@@ -60,18 +58,11 @@ internal static class MissingPackages
         }
 
         var network = new PackageUse($"a real network for {use}", place.Path, place.StartLinePosition.Line + 1);
-        return Needs(network, project, files) with { IsWarning = true };
+        return Needs(network, advice()) with { IsWarning = true };
     }
 
-    private static Mistake Needs(PackageUse culprit, ProgramProject project, Dictionary<string, string> files)
-    {
-        var hasCluster = files.Values.Any(text => Array.Exists(OfClusters, text.Contains)
-            || Regex.IsMatch(text, """provider\s*[=:]\s*[\\"]*cluster""", RegexOptions.IgnoreCase));
-        var isFile = ProjectFile.IsSource(project.Path);
-        var command = hasCluster ? $"lab up --app {project.Path}" : $"dotnet run {(isFile ? "" : "--project ")}{project.Path}";
-        return Mistake.At(culprit.File, culprit.Line, $"Line {culprit.Line} of {culprit.File} needs {culprit.Name}, "
-            + $"which the tab does not have: {command} runs the program on processes.");
-    }
+    private static Mistake Needs(PackageUse culprit, string advice) => Mistake.At(
+        culprit.File, culprit.Line, $"Line {culprit.Line} of {culprit.File} needs {culprit.Name}, which the tab does not have: {advice}.");
 
     private static bool IsOfAspNet(string name) =>
         name.StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal) || name == "Microsoft.NET.Sdk.Web";
@@ -107,10 +98,17 @@ internal static class MissingPackages
             return lacking.Find(package => IsOfAspNet(package.Name)) ?? new PackageUse(AspNet, place.File, place.Line);
         }
 
-        // A package's extension methods often lie in a namespace that is there without it, such as AddRedis or WriteTo.Seq.
-        return error.Id is "CS1061"
-            ? lacking.Find(package => $"{node}".Contains(package.Name.Split('.')[^1], StringComparison.Ordinal))
-            : null;
+        return error.Id switch
+        {
+            // A package's extension methods often lie in a namespace that is there without it, such as AddRedis or WriteTo.Seq.
+            "CS1061" => lacking.Find(package => $"{node}".Contains(package.Name.Split('.')[^1], StringComparison.Ordinal)),
+
+            // Without a using directive, code names a package's class or namespace, which is called like the package.
+            "CS0103" or "CS0246" =>
+                lacking.Find(package => $"{node}" == package.Name.Split('.')[0] || $"{node}" == package.Name.Replace(".", "")),
+            "CS0234" => Declaring($"{node.Parent}", lacking),
+            _ => null,
+        };
     }
 
     /// <summary>Of the packages that begin like the namespace, the one that has most parts in common with it.</summary>

@@ -7,6 +7,9 @@ public sealed record Mistake(string File, int Line, int Column, int EndLine, int
 {
     public bool IsWarning { get; init; }
 
+    /// <summary>Whether the code may be right, and the tab lacks what it needs.</summary>
+    public bool IsOfTab { get; init; }
+
     /// <summary>Such as CS0103 or AK1004. The lab's own sentences have none.</summary>
     public string? Id { get; init; }
 

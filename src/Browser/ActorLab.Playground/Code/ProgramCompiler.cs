@@ -13,21 +13,19 @@ namespace ActorLab.Playground;
 /// <param name="read">Gives the bytes of a library, by name.</param>
 public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> read)
 {
-    private const string NoMain = "CS5001";
-
-    private static readonly string[] UsualSymbols =
-    [
-        "DEBUG", "TRACE", "NET", "NET11_0", "NETCOREAPP", "NETCOREAPP3_1_OR_GREATER",
-        .. Enumerable.Range(5, 7).Select(version => $"NET{version}_0_OR_GREATER"),
-    ];
-
     /// <summary>By the name of the project. A compilation keeps what it has bound, so it is reused while its inputs stay.</summary>
     private readonly Dictionary<string, CSharpCompilation> _compilations = [];
 
     private readonly Dictionary<string, Emitted> _emitted = [];
 
+    /// <summary>The parts of .NET that a program has needed, and that <see cref="ProgramLibraries"/> does not list.</summary>
+    private readonly List<string> _rareLibraries = [];
+
     /// <summary>Set once a program has needed a library that it does not name.</summary>
     private bool _needsAllLibraries;
+
+    /// <summary>The projects of the last compilation that need what the tab lacks.</summary>
+    public List<ProgramProject> LeftOut { get; private set; } = [];
 
     /// <summary>The projects in the order in which they are built, each with its compilation.</summary>
     /// <exception cref="BadInput">The files are not a program.</exception>
@@ -39,38 +37,94 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
     /// <exception cref="BadInput">The files are not a program.</exception>
     public (Compiled? Code, List<Mistake> Mistakes) Compile(Dictionary<string, string> files)
     {
-        var projects = CompilationsOf(files);
-        var (built, errors) = Emit(projects, files);
-        if (MissingPackages.MayLackLibrary(errors) && !_needsAllLibraries)
+        LeftOut = [];
+        var (compilations, built, failed) = EmitWithEnoughLibraries(files);
+        var projects = compilations.ConvertAll(pair => pair.Project);
+        var notes = projects.SelectMany(project => project.Warnings).Distinct().ToList();
+        var reasons = new List<(ProgramProject Program, List<Mistake> Mistakes)>();
+        foreach (var needed in projects.Where(project => project.IsExecutable).Select(program => program.WithReferences(projects)))
         {
-            var fewer = errors.Count;
-            projects = CompilationsOf(files, hasAllLibraries: true);
-            (built, errors) = Emit(projects, files);
-            _needsAllLibraries = errors.Count < fewer;
+            if (failed.Find(failure => needed.Contains(failure.Project)) is not { } failure)
+            {
+                continue;
+            }
+
+            if (failure.BlameTab(needed, files) is not { } mistakes)
+            {
+                var version = failure.VersionNote([.. needed.SelectMany(project => project.Packages)], RunAdvice.For(needed, files));
+                return (null, [.. failure.Mistakes, .. notes, .. version is null ? [] : new[] { version with { IsWarning = true } }]);
+            }
+
+            reasons.Add((needed[0], mistakes));
+            LeftOut.AddRange([needed[0], failure.Project]);
         }
 
-        var code = new Compiled([.. built.Select(emitted => emitted.Prepared)]);
-        if (errors.Count == 0)
+        var running = compilations.FindAll(pair => pair.Project.IsExecutable && !LeftOut.Contains(pair.Project));
+        if (running.Count == 0)
         {
-            var warnings = projects.Where(pair => pair.Project.IsExecutable)
-                .Select(pair => MissingPackages.WarnOfSockets(pair.Project, pair.Compilation, files));
-            return (code, [.. warnings.OfType<Mistake>().Take(1), .. StandIns.WarningsFor(files)]);
+            return (null, [.. reasons.SelectMany(reason => reason.Mistakes).Distinct(), .. notes]);
         }
 
-        var (failed, compilation) = projects[built.Count];
-        var mistakes = errors.ConvertAll(error => error.Id == NoMain
-            ? Mistake.At(failed.Path, 1, "The program has no Main and no top-level statements, so nothing starts it.")
-            : Mistake.Of(error));
-        if (failed.IsDescription && built.Count > 0)
-        {
-            var warning = Mistake.At(
-                failed.Path, 1, "The description does not compile, so the program runs without its clients and checks.");
-            return (code, [warning with { IsWarning = true }, .. mistakes]);
-        }
-
-        var packages = projects.Take(built.Count + 1).Reverse().SelectMany(pair => pair.Project.Packages);
-        return (null, MissingPackages.Explain(failed, packages, compilation, errors, files) is { } missing ? [missing] : mistakes);
+        var sockets = running.Select(pair =>
+            MissingPackages.WarnOfSockets(pair.Compilation, () => RunAdvice.For(pair.Project.WithReferences(projects), files)));
+        return (new Compiled([.. built.Select(emitted => emitted.Prepared)]),
+        [
+            .. OfDescription(projects, failed), .. reasons.SelectMany(reason => AsLeftOut(reason.Program, reason.Mistakes)), .. notes,
+            .. sockets.OfType<Mistake>().Take(1), .. StandIns.WarningsFor(files),
+        ]);
     }
+
+    private static IEnumerable<Mistake> AsLeftOut(ProgramProject program, List<Mistake> reasons) => reasons
+        .Select((reason, index) => index == 0 ? reason with { Text = $"{program.Name} is left out. {reason.Text}" } : reason)
+        .Select(reason => reason with { IsWarning = true, Id = null });
+
+    /// <summary>A description refers to all projects, so any failure leaves it out.</summary>
+    private static List<Mistake> OfDescription(List<ProgramProject> projects, List<FailedProject> failed)
+    {
+        if (failed.Count == 0 || projects.Find(project => project.IsDescription) is not { } description)
+        {
+            return [];
+        }
+
+        var warning = Mistake.At(
+            description.Path, 1, "The description does not compile, so the program runs without its clients and checks.");
+        var ofPrograms = projects.Where(project => project.IsExecutable).SelectMany(program => program.WithReferences(projects));
+        var own = failed.ExceptBy(ofPrograms, failure => failure.Project);
+        return [warning with { IsWarning = true }, .. own.SelectMany(failure => failure.Mistakes)];
+    }
+
+    private (List<(ProgramProject Project, CSharpCompilation Compilation)> Projects, List<Emitted> Built, List<FailedProject> Failed)
+        EmitWithEnoughLibraries(Dictionary<string, string> files)
+    {
+        var hasAll = _needsAllLibraries;
+        var fewer = 0;
+        while (true)
+        {
+            var projects = CompilationsOf(files, hasAll);
+            var (built, failed) = Emit(projects, files);
+            var errors = failed.SelectMany(failure => failure.Errors).ToList();
+            var rare = MissingPackages.ForwardedTo(errors).Except(_rareLibraries).Except(ProgramLibraries.All).ToList();
+            _needsAllLibraries |= errors.Count < fewer;
+            if (rare.Count > 0)
+            {
+                _rareLibraries.AddRange(rare);
+            }
+            else if (!hasAll && MissingPackages.MayLackLibrary(errors))
+            {
+                (hasAll, fewer) = (true, errors.Count);
+            }
+            else
+            {
+                return (projects, built, failed);
+            }
+        }
+    }
+
+    /// <summary>A program takes along the files of its folder, and those that it and its libraries copy to its output.</summary>
+    private static Dictionary<string, string> FilesBeside(ProgramProject program, List<ProgramProject> all) => !program.IsExecutable ? []
+        : program.WithReferences(all).SelectMany(project => project.Copied)
+            .Select(file => KeyValuePair.Create($"{ProgramProject.OutputFolder}/{file.Key}", file.Value))
+            .UnionBy(program.Contents, file => file.Key).ToDictionary();
 
     private static IEnumerable<ResourceDescription> ResourcesOf(Dictionary<string, string> texts) => texts.Select(resource =>
         new ResourceDescription(resource.Key, () => new MemoryStream(Encoding.UTF8.GetBytes(resource.Value)), isPublic: true));
@@ -95,14 +149,13 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
         var source = string.Join(
             '\n', projects.SelectMany(project => project.Sources.Select(path => files[path]).Concat(UsingsOf(project, files))));
         var libraries = (hasAllLibraries ? ProgramLibraries.All : ProgramLibraries.NamedIn(source))
-            .Concat(ProgramLibraries.ExtrasIn(source)).Append(typeof(Waits).Assembly.GetName().Name!)
+            .Concat(_rareLibraries).Concat(ProgramLibraries.ExtrasIn(source)).Append(typeof(Waits).Assembly.GetName().Name!)
             .Select(name => inputs.ReferenceTo(name)).ToList();
         var result = new List<(ProgramProject Project, CSharpCompilation Compilation)>();
-        var needed = new Dictionary<string, List<string>>();
         foreach (var project in projects)
         {
-            needed[project.Path] = [.. project.References.SelectMany(path => needed.GetValueOrDefault(path, []).Append(path))];
-            var others = result.Where(other => needed[project.Path].Contains(other.Project.Path)).Select(other => other.Compilation);
+            var needed = project.WithReferences(projects);
+            var others = result.Where(other => needed.Contains(other.Project)).Select(other => other.Compilation);
             result.Add((project, CompilationOf(project, TreesOf(project, projects, files), libraries, [.. others])));
         }
 
@@ -112,7 +165,7 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
     /// <summary>The assemblies are renamed, so their attributes cannot say who sees internal types. All projects do.</summary>
     private List<SyntaxTree> TreesOf(ProgramProject project, List<ProgramProject> all, Dictionary<string, string> files)
     {
-        string[] symbols = [.. UsualSymbols, .. project.Symbols];
+        string[] symbols = [.. project.Symbols];
         var generated = UsingsOf(project, files).Select(name => $"global using {name};").Concat(all.Where(other => other != project)
             .Select(other => $"[assembly: System.Runtime.CompilerServices.InternalsVisibleTo(\"{other.AssemblyName}\")]"));
         var inProjectFile = ProjectFile.IsSource(project.Path) ? $"the usings of {project.Name}" : project.Path;
@@ -128,11 +181,12 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
     {
         var options = new CSharpCompilationOptions(
             project.IsExecutable ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary,
+            mainTypeName: project.IsExecutable ? project.MainType : null, checkOverflow: project.ChecksOverflow,
             nullableContextOptions: NullableContextOptions.Annotations, allowUnsafe: true, concurrentBuild: false, warningLevel: 0);
         var last = _compilations.GetValueOrDefault(project.Name);
         var hasSameReferences = last is not null && last.References.OfType<PortableExecutableReference>().SequenceEqual(libraries)
             && last.References.OfType<CompilationReference>().Select(reference => reference.Compilation).SequenceEqual(others);
-        if (!hasSameReferences || last!.Options.OutputKind != options.OutputKind)
+        if (!hasSameReferences || !last!.Options.Equals(options))
         {
             last = CSharpCompilation.Create(
                 project.AssemblyName, trees, [.. libraries, .. others.Select(other => other.ToMetadataReference())], options);
@@ -145,14 +199,21 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
         return _compilations[project.Name] = last;
     }
 
-    /// <returns>The assemblies up to the first project that has errors, and those.</returns>
-    private (List<Emitted> Built, List<Diagnostic> Errors) Emit(
+    /// <returns>The assemblies, and the projects with errors. A project that needs one of those is in neither list.</returns>
+    private (List<Emitted> Built, List<FailedProject> Failed) Emit(
         List<(ProgramProject Project, CSharpCompilation Compilation)> projects, Dictionary<string, string> files)
     {
         var built = new List<Emitted>();
+        var failed = new List<FailedProject>();
+        var all = projects.ConvertAll(pair => pair.Project);
         foreach (var (project, compilation) in projects)
         {
-            var resources = project.Contents.ToDictionary(file => ProgramAssembly.FilePrefix + file.Key, file => files[file.Value])
+            if (project.WithReferences(all).Intersect(failed.Select(failure => failure.Project)).Any())
+            {
+                continue;
+            }
+
+            var resources = FilesBeside(project, all).ToDictionary(file => ProgramAssembly.FilePrefix + file.Key, file => files[file.Value])
                 .Concat(project.Resources.ToDictionary(resource => resource.Key, resource => files[resource.Value])).ToDictionary();
             if (!_emitted.TryGetValue(project.Name, out var emitted) || emitted.Compilation != compilation
                 || !emitted.Resources.SequenceEqual(resources))
@@ -160,7 +221,8 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
                 var (image, errors) = EmitWithAwaits(compilation, resources);
                 if (image is null)
                 {
-                    return (built, errors);
+                    failed.Add(new FailedProject(project, compilation, errors));
+                    continue;
                 }
 
                 var prepared = ProgramAssembly.Prepare(
@@ -171,7 +233,7 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
             built.Add(emitted);
         }
 
-        return (built, []);
+        return (built, failed);
     }
 
     /// <summary>Errors are those of the code as it was written. If only its rewritten form has any, it runs as it was written.</summary>

@@ -5,16 +5,29 @@ public static class ProgramLayout
 {
     private const int MaxProjects = 12;
 
-    /// <returns>Each project comes after those that it refers to. Tests are left out.</returns>
+    /// <returns>The chosen programs and what they need. Each project comes after those that it refers to. Tests are left out.</returns>
     /// <exception cref="BadInput">A project file cannot be read, or there are too many.</exception>
     public static List<ProgramProject> Of(Dictionary<string, string> files)
     {
-        var projectFiles = files.Keys.Where(path => path.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase)).Order().ToList();
-        if (projectFiles.Count > MaxProjects)
+        var all = AllOf(files);
+        var roots = all.Exists(project => project.IsDescription) ? all : ProgramChoice.Among(all.FindAll(one => one.IsExecutable), files);
+        var needed = all.Intersect(roots.SelectMany(root => root.WithReferences(all))).ToList();
+        if (needed.Count(project => !project.IsDescription) is > MaxProjects and var count)
         {
-            throw new BadInput($"The page compiles at most {MaxProjects} projects, and these files have {projectFiles.Count}.");
+            throw new BadInput($"The page compiles at most {MaxProjects} projects, and what is to run needs {count}.");
         }
 
+        return InOrder(needed);
+    }
+
+    /// <summary>All programs, chosen or not. There are none to choose from if a description says what runs.</summary>
+    /// <exception cref="BadInput">A project file cannot be read.</exception>
+    public static List<ProgramProject> ChoicesIn(Dictionary<string, string> files) =>
+        AllOf(files) is var all && all.Exists(project => project.IsDescription) ? [] : all.FindAll(project => project.IsExecutable);
+
+    private static List<ProgramProject> AllOf(Dictionary<string, string> files)
+    {
+        var projectFiles = files.Keys.Where(path => path.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase)).Order().ToList();
         var sources = files.Keys.Where(ProjectFile.IsSource).ToList();
         var descriptions = sources.FindAll(path => Directives(files, path, "project").Any());
         var programFiles = files.Where(file => !descriptions.Contains(file.Key)).ToDictionary();
@@ -25,7 +38,7 @@ public static class ProgramLayout
         if (projectFiles.Count == 0 && loose.Count > 0)
         {
             var contents = files.Keys.Where(path => !ProjectFile.IsSource(path)).ToDictionary(path => path);
-            projects.Add(OfFiles("Program", loose, files) with { IsExecutable = true, Contents = contents });
+            projects.Add(OfFiles("Program", loose, files) with { IsExecutable = true, Contents = contents, Copied = contents });
         }
         else
         {
@@ -39,7 +52,7 @@ public static class ProgramLayout
             projects.Add(OfFiles(ProjectFile.ToName(name), descriptions, files) with { IsDescription = true, References = references });
         }
 
-        return InOrder(projects);
+        return projects;
     }
 
     /// <summary>Files without a project are built like a file-based program, which names its packages in <c>#:</c> directives.</summary>
@@ -56,14 +69,15 @@ public static class ProgramLayout
         var start = $"#:{kind} ";
         return !files[path].Contains(start, StringComparison.Ordinal) ? [] : files[path].Split('\n').Index()
             .Where(line => line.Item.StartsWith(start, StringComparison.Ordinal))
-            .Select(line => new PackageUse(line.Item[start.Length..].Split('@')[0].Trim(), path, line.Index + 1));
+            .Select(line => (Parts: line.Item[start.Length..].Split('@', StringSplitOptions.TrimEntries), Number: line.Index + 1))
+            .Select(line => new PackageUse(line.Parts[0], path, line.Number) { Version = line.Parts.ElementAtOrDefault(1) });
     }
 
     private static List<ProgramProject> InOrder(List<ProgramProject> projects)
     {
         if (projects.CountBy(project => project.Name).FirstOrDefault(name => name.Value > 1).Key is { } repeated)
         {
-            throw new BadInput($"Two projects are called {repeated}: keep only the one that should run.");
+            throw new BadInput($"Two projects are called {repeated}: run only one of them.");
         }
 
         var ordered = new List<ProgramProject>();

@@ -1,17 +1,10 @@
-using System.Text.RegularExpressions;
-using System.Xml;
-using System.Xml.Linq;
+using static ActorLab.Playground.ProjectPaths;
 
 namespace ActorLab.Playground;
 
-/// <summary>
-/// Reads the little of a <c>.csproj</c> and the files that it imports that decides what is compiled. A tab has no MSBuild, so
-/// conditions and targets are ignored.
-/// </summary>
+/// <summary>Takes from a <c>.csproj</c> and its <see cref="ProjectEvaluation"/> what is compiled, and how.</summary>
 public sealed class ProjectFile
 {
-    private const int MaxImportDepth = 3;
-
     public static readonly string[] ImplicitUsings =
     [
         "System", "System.Collections.Generic", "System.IO", "System.Linq", "System.Net.Http", "System.Net.Http.Json", "System.Threading",
@@ -24,15 +17,13 @@ public sealed class ProjectFile
         "Microsoft.Extensions.Logging",
     ];
 
-    /// <summary>MSBuild imports the nearest of each into every project below it.</summary>
-    private static readonly string[] SharedFiles = ["Directory.Build.props", "Directory.Packages.props"];
-
     private readonly string _path;
     private readonly string _folder;
     private readonly Dictionary<string, string> _files;
+    private readonly ProjectEvaluation _project;
 
-    /// <summary>Those of imported files first, so that the project's own win.</summary>
-    private readonly List<(string File, XElement Element)> _elements;
+    /// <summary>Null unless the project has <c>TargetFrameworks</c>.</summary>
+    private readonly string? _chosenFramework;
 
     /// <exception cref="BadInput">It is not XML.</exception>
     public ProjectFile(string path, Dictionary<string, string> files)
@@ -40,19 +31,19 @@ public sealed class ProjectFile
         _path = path;
         _folder = FolderOf(path);
         _files = files;
-        var shared = SharedFiles.Select(name =>
-            files.Keys.Where(file => file == FolderOf(file) + name && IsBelow(path, FolderOf(file))).MaxBy(file => file.Length));
-        _elements = [.. shared.OfType<string>().Append(path).SelectMany(file => WithImports(file, depth: 0))];
+        _project = new ProjectEvaluation(path, files);
+        if (_project["TargetFramework"] == "" && TargetFrameworks.NewestOf(ListOf(_project["TargetFrameworks"])) is { } framework)
+        {
+            _chosenFramework = framework;
+            _project = new ProjectEvaluation(path, files, framework);
+        }
     }
 
-    public bool IsTest =>
-        Items("PackageReference").Any(package => package.Name is "Microsoft.NET.Test.Sdk" or "xunit" or "xunit.v3" or "xunit.v3.mtp-off");
+    public bool IsTest => Sdk.StartsWith("MSTest.Sdk", StringComparison.Ordinal) || _project["TestProjectType"] != ""
+        || Packages("PackageReference").Any(package =>
+            package.Name is "Microsoft.NET.Test.Sdk" or "xunit" or "xunit.v3" or "xunit.v3.mtp-off");
 
-    /// <summary>Empty for a project in the form that .NET Framework had.</summary>
-    private string Sdk => _elements.FindLast(item => item.Element.Parent is null).Element.Attribute("Sdk")?.Value ?? "";
-
-    /// <summary>Only the web and worker SDKs import the namespaces of a host, and make a program by default.</summary>
-    private bool HasHostSdk => Sdk is "Microsoft.NET.Sdk.Web" or "Microsoft.NET.Sdk.Worker";
+    private string Sdk => _project.Sdk.Name;
 
     public static bool IsSource(string path) => path.EndsWith(".cs", StringComparison.OrdinalIgnoreCase);
 
@@ -67,143 +58,148 @@ public sealed class ProjectFile
 
     public ProgramProject ToProject()
     {
-        var name = ToName(Property("AssemblyName") ?? Path.GetFileNameWithoutExtension(_path));
+        var name = ToName(_project["AssemblyName"] is [_, ..] given ? given : Path.GetFileNameWithoutExtension(_path));
         var own = _files.Keys.Where(Contains).ToList();
-        var projects = Items("ProjectReference").ToLookup(project => _files.ContainsKey(Resolve(project.Name)));
+        var others = own.FindAll(file => !IsSource(file) && file != _path);
+        var sources = _project.Files("Compile", Defaults("Compile", own.Where(IsSource)));
+        var resources = _project.Files("EmbeddedResource", []);
+        var paths = new ProjectPaths(_files);
+        var projects = _project.Items("ProjectReference")
+            .Select(project => new PackageUse(paths.Resolve(project.Name, _folder), project.File, project.Line))
+            .ToLookup(project => _files.ContainsKey(project.Name));
         return new ProgramProject(name, _path)
         {
-            IsExecutable = Property("OutputType") is { } type ? type.EndsWith("Exe", StringComparison.OrdinalIgnoreCase) : HasHostSdk,
-            Sources = [.. own.Where(file => Sdk != "" && IsSource(file)).Except(Matching("Compile", "Remove")).Union(Matching("Compile"))],
-            Contents = own.Where(file => !IsSource(file) && file != _path).ToDictionary(file => file[_folder.Length..]),
-            Resources = ResourcesOf(Property("RootNamespace") ?? name),
-            References = [.. projects[true].Select(project => Resolve(project.Name))],
+            IsExecutable = _project["OutputType"].EndsWith("Exe", StringComparison.OrdinalIgnoreCase),
+            Sources = [.. sources.Select(source => source.Name).Distinct()],
+            Contents = others.ToDictionary(file => file[_folder.Length..]),
+            Copied = CopiedOf([.. sources, .. resources, .. OtherItems(others)]),
+            Resources = ResourcesOf(resources, _project["RootNamespace"] is [_, ..] root ? root : name),
+            References = [.. projects[true].Select(project => project.Name)],
             Packages =
             [
-                .. Sdk is "" or "Microsoft.NET.Sdk" or "Microsoft.NET.Sdk.Worker" ? [] : new[] { new PackageUse(Sdk, _path, LineOfSdk()) },
-                .. Items("FrameworkReference"), .. Items("PackageReference"),
-                .. projects[false].Select(project => project with { Name = Path.GetFileNameWithoutExtension(Resolve(project.Name)) }),
+                .. Sdk is "" or "Microsoft.NET.Sdk" or "Microsoft.NET.Sdk.Worker" ? [] : new[] { _project.Sdk },
+                .. Packages("FrameworkReference"), .. Packages("PackageReference"), .. PackagesOfOldForm(),
+                .. projects[false].Select(project => project with { Name = Path.GetFileNameWithoutExtension(project.Name) }),
             ],
             Usings = Usings(),
-            Symbols = [.. (Property("DefineConstants") ?? "").Split(';', StringSplitOptions.TrimEntries).Where(IsSymbol)],
-            HasNullable = Property("Nullable") == "enable",
+            Symbols = Symbols(),
+            HasNullable = _project["Nullable"] == "enable",
+            ChecksOverflow = _project.IsTrue("CheckForOverflowUnderflow"),
+            MainType = _project["StartupObject"] is [_, ..] type ? type : null,
+            HasSdk = Sdk != "",
+            ChosenFramework = _chosenFramework,
+            Warnings = [.. _project.Warnings.Distinct()],
         };
     }
 
-    private static string FolderOf(string path) => path[..(path.LastIndexOf('/') + 1)];
+    private static string[] ListOf(string text) =>
+        text.Split([';', ','], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
-    private static bool IsBelow(string path, string folder) => path.StartsWith(folder, StringComparison.Ordinal);
+    private static bool IsSymbol(string text) => text.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '_');
 
-    private static bool IsSymbol(string text) => text != "" && text.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '_');
+    private ProjectItem ItemOf(string name) => new(name, _path, 1);
 
-    private static int LineOf(IXmlLineInfo element) => element.LineNumber;
+    private bool IsOff(string property) => _project[property].Equals("false", StringComparison.OrdinalIgnoreCase);
 
-    private int LineOfSdk() => LineOf(_elements.FindLast(item => item.Element.Parent is null).Element);
+    private List<ProjectItem> Defaults(string kind, IEnumerable<string> files) =>
+        Sdk == "" || IsOff("EnableDefaultItems") || IsOff($"EnableDefault{kind}Items") ? [] : [.. files.Select(ItemOf)];
 
-    private IEnumerable<(string, XElement)> WithImports(string path, int depth)
+    private List<ProjectItem> OtherItems(List<string> files)
     {
-        var own = ElementsOf(path).ToList();
-        var imported = own.Where(item => depth < MaxImportDepth && item.Element.Name.LocalName == "Import")
-            .Select(item => $"{item.Element.Attribute("Project")?.Value}".Replace("$(MSBuildThisFileDirectory)", ""))
-            .Select(imported => Resolve(imported, FolderOf(path)))
-            .Where(_files.ContainsKey).Distinct().Take(MaxImportDepth);
-        return [.. imported.SelectMany(file => WithImports(file, depth + 1)), .. own];
+        var settings = files.FindAll(file =>
+            _project.HasHostSdk && Path.GetExtension(file) is ".json" or ".config" && !IsBelow(file, $"{_folder}Properties/"));
+        var contents = Defaults("Content", settings);
+        contents.ForEach(item => item.Metadata["CopyToOutputDirectory"] = "PreserveNewest");
+        return [.. _project.Files("None", Defaults("None", files.Except(settings))), .. _project.Files("Content", contents)];
     }
 
-    private IEnumerable<(string File, XElement Element)> ElementsOf(string path)
+    /// <summary>The tab has its own libraries whatever these say, so a doubt about them does not matter.</summary>
+    private IEnumerable<PackageUse> Packages(string kind)
     {
-        try
+        var central = _project.Items("PackageVersion", warns: false);
+        return _project.Items(kind, warns: false).Select(item => new PackageUse(item.Name, item.File, item.Line)
         {
-            using var reader = XmlReader.Create(new StringReader(_files[path].TrimStart('\ufeff')));
-            return XDocument.Load(reader, LoadOptions.SetLineInfo).Descendants().Select(element => (path, element));
-        }
-        catch (XmlException error)
-        {
-            throw new BadInput($"{path} is not valid XML: {error.Message}");
-        }
+            Version = item["VersionOverride"] ?? item["Version"] ?? central.FindLast(known => known.Name == item.Name)?["Version"],
+        });
     }
 
-    private IEnumerable<XElement> Named(string name) =>
-        _elements.Select(item => item.Element).Where(element => element.Name.LocalName == name);
-
-    /// <returns>Null if it is not set, or made of other properties.</returns>
-    private string? Property(string name) => Named(name).LastOrDefault()?.Value.Replace($"$({name})", "").Trim() is [_, ..] value
-        && !value.Contains('$') ? value : null;
-
-    private IEnumerable<PackageUse> Items(string kind, string attribute = "Include") =>
-        from item in _elements
-        where item.Element.Name.LocalName == kind
-        from name in item.Element.Attribute(attribute)?.Value.Split(';', StringSplitOptions.TrimEntries) ?? []
-        select new PackageUse(name, item.File, LineOf(item.Element));
-
-    /// <summary>Turns a path that is relative to the project, or to another folder, into one of the reader's files.</summary>
-    private string Resolve(string relative, string? folder = null)
-    {
-        var parts = new List<string>();
-        var whole = (folder ?? _folder) + relative;
-        foreach (var part in whole.Split(['/', '\\'], StringSplitOptions.RemoveEmptyEntries).Where(part => part != "."))
+    /// <summary>A project of .NET Framework refers to the assemblies of its packages, as in "Akka, Version=1.3.8.0".</summary>
+    private IEnumerable<PackageUse> PackagesOfOldForm() =>
+        from item in _project.Items("Reference", warns: false)
+        where item["HintPath"] is not null
+        let parts = ListOf(item.Name)
+        select new PackageUse(parts[0], item.File, item.Line)
         {
-            if (part == ".." && parts is [.., not ".."])
+            Version = Array.Find(parts, part => part.StartsWith("Version=", StringComparison.Ordinal))?.Split('=')[1],
+        };
+
+    private Dictionary<string, string> CopiedOf(List<ProjectItem> items)
+    {
+        var copied = new Dictionary<string, string>();
+        foreach (var item in items.Where(item => item["CopyToOutputDirectory"]?.ToLowerInvariant() is not (null or "never")))
+        {
+            // A link must not lead out of the node's folder.
+            var place = new ProjectPaths([]).Resolve(PlaceOf(item, item["TargetPath"] ?? item["Link"]), "");
+            if (place is not ("" or ['.', '.', ..]))
             {
-                parts.RemoveAt(parts.Count - 1);
-            }
-            else
-            {
-                parts.Add(part);
+                copied[place] = item.Name;
             }
         }
 
-        var path = string.Join('/', parts);
-        return _files.Keys.FirstOrDefault(file => file.Equals(path, StringComparison.OrdinalIgnoreCase)) ?? path;
+        return copied;
     }
 
-    private IEnumerable<string> Matching(string kind, string attribute = "Include") =>
-        Items(kind, attribute).SelectMany(item => Matching(Resolve(item.Name), _files.Keys));
-
-    private static IEnumerable<string> Matching(string glob, IEnumerable<string> paths)
+    /// <summary>Where a file appears in the project, also if it lies outside.</summary>
+    private string PlaceOf(ProjectItem item, string? link)
     {
-        if (!glob.Contains('*'))
+        if (link is null && IsBelow(item.Name, _folder))
         {
-            return paths.Where(path => path == glob);
+            return item.Name[_folder.Length..];
         }
 
-        var pattern = Regex.Escape(glob).Replace(@"\*\*/", "(.*/)?").Replace(@"\*\*", ".*").Replace(@"\*", "[^/]*");
-        return paths.Where(path => Regex.IsMatch(path, $"^{pattern}$", RegexOptions.IgnoreCase));
+        return (link ?? $"{item["LinkBase"]}/%(RecursiveDir)%(Filename)%(Extension)")
+            .Replace("%(RecursiveDir)", item["RecursiveDir"], StringComparison.OrdinalIgnoreCase)
+            .Replace("%(Filename)", Path.GetFileNameWithoutExtension(item.Name), StringComparison.OrdinalIgnoreCase)
+            .Replace("%(Extension)", Path.GetExtension(item.Name), StringComparison.OrdinalIgnoreCase).Replace('\\', '/').TrimStart('/');
     }
 
-    private Dictionary<string, string> ResourcesOf(string rootNamespace)
+    private Dictionary<string, string> ResourcesOf(List<ProjectItem> items, string rootNamespace)
     {
         var resources = new Dictionary<string, string>();
-        foreach (var element in Named("EmbeddedResource"))
+        foreach (var item in items)
         {
-            var logicalName = element.Attribute("LogicalName")?.Value
-                ?? element.Elements().FirstOrDefault(child => child.Name.LocalName == "LogicalName")?.Value;
-            foreach (var file in Matching(Resolve(element.Attribute("Include")?.Value ?? ""), _files.Keys))
-            {
-                var relative = IsBelow(file, _folder) ? file[_folder.Length..] : Path.GetFileName(file);
-                resources[logicalName ?? $"{rootNamespace}.{relative.Replace('/', '.')}"] = file;
-            }
+            resources[item["LogicalName"] ?? $"{rootNamespace}.{PlaceOf(item, item["Link"]).Replace('/', '.')}"] = item.Name;
         }
 
         return resources;
     }
 
+    private List<string> Symbols()
+    {
+        List<string> symbols = [.. ListOf(_project["DefineConstants"]).Where(IsSymbol)];
+        if (Sdk != "" && !_project.IsTrue("DisableImplicitConfigurationDefines"))
+        {
+            symbols.Add(_project["Configuration"].ToUpperInvariant().Replace('-', '_').Replace('.', '_').Replace(' ', '_'));
+        }
+
+        if (Sdk != "" && !_project.IsTrue("DisableImplicitFrameworkDefines"))
+        {
+            symbols.AddRange(TargetFrameworks.SymbolsOf(_project["TargetFramework"]));
+        }
+
+        return [.. symbols.Distinct()];
+    }
+
     private List<string> Usings()
     {
         // A project without a framework has that, and most likely its usings too, in a file above the folder that was dropped.
-        var lacksSharedFile = Sdk != "" && !Named("TargetFramework").Any() && !Named("TargetFrameworks").Any();
-        List<string> usings = (Property("ImplicitUsings") ?? (lacksSharedFile ? "enable" : "")) is "enable" or "true"
-            ? [.. ImplicitUsings, .. HasHostSdk ? UsingsOfHosts : []]
+        var lacksSharedFile = Sdk != "" && _project["TargetFramework"] == "";
+        string[] usual = _project["ImplicitUsings"] is "enable" or "true" || (_project["ImplicitUsings"] == "" && lacksSharedFile)
+            ? [.. ImplicitUsings, .. _project.HasHostSdk ? UsingsOfHosts : []]
             : [];
-        foreach (var element in Named("Using"))
-        {
-            usings.Remove(element.Attribute("Remove")?.Value ?? "");
-            if (element.Attribute("Include")?.Value is { } name)
-            {
-                var isStatic = string.Equals(element.Attribute("Static")?.Value, "true", StringComparison.OrdinalIgnoreCase);
-                usings.Add(element.Attribute("Alias")?.Value is { } alias ? $"{alias} = {name}" : isStatic ? $"static {name}" : name);
-            }
-        }
-
-        return usings;
+        return _project.Items("Using", usual.Select(ItemOf)).ConvertAll(item =>
+            item["Alias"] is { } alias ? $"{alias} = {item.Name}"
+            : string.Equals(item["Static"], "true", StringComparison.OrdinalIgnoreCase) ? $"static {item.Name}"
+            : item.Name);
     }
 }

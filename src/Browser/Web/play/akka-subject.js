@@ -183,7 +183,7 @@ export class AkkaSubject {
       const hocon = this.#settings.text;
       const forLink = hocon === undefined ? undefined : (await this.backend.examine(hocon)).forLink ?? "";
       await work.load();
-      downloadWork(work, this.#downloadName, forLink);
+      downloadWork(work, this.#downloadName, this.code.choice.programs, forLink);
     } catch (error) {
       put(status, make("b", { class: "bad" }, `Nothing was downloaded. ${messageOf(error)}`));
     }

@@ -7,6 +7,8 @@ import { arePaths, isSource, MAX_LETTERS, PATH_RULE } from "./work.js";
 
 /** @typedef {import("./work.js").Work} Work */
 /** @typedef {import("./types.js").Mistake} Mistake */
+/** @typedef {import("./types.js").Program} Program */
+/** @typedef {{assembly?: string, mistakes: Mistake[], programs?: Program[]}} Compilation */
 /** @typedef {{kind: Work["codeKind"], files: Record<string, string>, originals: Record<string, string>}} Text One version of a work. */
 
 const SECONDS_TO_ANSWER = 240;
@@ -52,7 +54,7 @@ export class Assistant {
   #busy;
   /** @type {Promise<void> | undefined} */
   #warming;
-  /** @type {{key: string, answer: Promise<{assembly?: string, mistakes: Mistake[]}>} | undefined} */
+  /** @type {{key: string, answer: Promise<Compilation>} | undefined} */
   #compiled;
   /** It never runs the reader's code, so it stays warm whatever that does. */
   #engine;
@@ -60,7 +62,7 @@ export class Assistant {
 
   /**
    * @param {string[]} libraries The packs that the code refers to, beside .NET.
-   * @param {{shownPath: () => string, showMistakes: (mistakes: Mistake[]) => void}} panel
+   * @param {{shownPath: () => string, showMistakes: (mistakes: Mistake[]) => void, showPrograms: (programs: Program[]) => void}} panel
    */
   constructor(libraries, panel) {
     this.#engine = new Engine(["whole", "compiler", ...libraries], () => []);
@@ -105,9 +107,10 @@ export class Assistant {
   /** @type {(work: Work) => Promise<string | undefined>} For Run. It gives the assembly, and shows the mistakes. */
   async compile(work) {
     const turn = this.#dropChecks();
-    const { assembly, mistakes } = await this.#compile(textOf(work));
+    const compilation = await this.#compile(textOf(work));
+    const { assembly } = compilation;
     if (turn !== this.#turn) return assembly;
-    this.#showCompiled(mistakes);
+    this.#showCompiled(compilation);
     if (assembly && work.isChanged && !this.#checked.has(this.#panel.shownPath())) this.#checkIn(MILLIS_AFTER_RUN);
     return assembly;
   }
@@ -156,10 +159,10 @@ export class Assistant {
       await pause(this.#editedAt + MILLIS_BEFORE_COMPILE - performance.now());
       while (this.#busy) await this.#busy;
       if (!isCurrent()) return;
-      const { assembly, mistakes } = await this.#compile(text);
+      const compilation = await this.#compile(text);
       if (!isCurrent()) return;
-      this.#showCompiled(mistakes);
-      if (!assembly) return;
+      this.#showCompiled(compilation);
+      if (!compilation.assembly) return;
     }
     const unchecked = Object.keys(work.edits).filter(path => !this.#checked.has(path));
     for (const path of new Set([...this.#mistakes.map(({ file }) => file), ...unchecked])) {
@@ -184,8 +187,9 @@ export class Assistant {
     return !mistakes.some(isError) || (mayLackLibrary && text.kind === "program");
   }
 
-  /** @param {Mistake[]} mistakes A compilation finds the errors of all files, and no warnings but the lab's own. */
-  #showCompiled(mistakes) {
+  /** @param {Compilation} compilation It finds the errors of all files, and no warnings but the lab's own. */
+  #showCompiled({ mistakes, programs = [] }) {
+    this.#panel.showPrograms(programs);
     this.#replace(old => isError(old) || !old.id, mistakes);
   }
 

@@ -4,6 +4,7 @@ import { button, make, put, say } from "../base/dom.js";
 import { messageOf } from "../base/words.js";
 import { Assistant } from "./assistant.js";
 import { Stopped } from "./engine.js";
+import { ProgramChoice } from "./program-choice.js";
 import { Sources } from "./sources.js";
 
 /**
@@ -31,6 +32,7 @@ export class CodePanel extends HTMLElement {
   #actions = make("div", { class: "buttons" }, this.runButton, this.#reset);
   status = make("p", { class: "hint", role: "status" });
   results = make("ol", { class: "results scroll" });
+  choice = new ProgramChoice(files => this.putFiles(files, "Other programs chosen"));
   /** @type {Work | undefined} */
   work;
   /** @type {import("./work.js").Edits} The changed files that the engine runs. */
@@ -55,11 +57,14 @@ export class CodePanel extends HTMLElement {
     super();
     this.backend = backend;
     this.#runner = runner;
-    this.#assistant =
-      new Assistant(runner.libraries, { shownPath: () => this.sources.path, showMistakes: found => this.#showMistakes(found) });
+    this.#assistant = new Assistant(runner.libraries, {
+      shownPath: () => this.sources.path,
+      showMistakes: found => this.#showMistakes(found),
+      showPrograms: programs => this.choice.show(programs),
+    });
     this.className = "panel";
     const { tools, tabs, place } = this.sources;
-    this.append(make("div", { class: "head" }, this.#actions, tools), this.status, tabs.list, place, this.results);
+    this.append(make("div", { class: "head" }, this.#actions, tools), this.status, this.choice.element, tabs.list, place, this.results);
     place.addEventListener("focusin", () => this.#warmUpForProgram());
     backend.frames.add(() => {
       this.#sayWhoseRun();
@@ -93,7 +98,25 @@ export class CodePanel extends HTMLElement {
     this.runButton.hidden = work.isOutdated;
     this.#reset.hidden = !work.hasOriginals && !work.hasSender;
     this.#startOver(work);
+    this.choice.show([]);
     put(this.status);
+  }
+
+  /**
+   * Adds or replaces some files, and runs the result. A stranger's code runs only when the reader has pressed Run before.
+   * @param {Record<string, string>} files
+   * @param {string} summary For “Your work”.
+   * @param {string} [shown] The file that the editor then shows.
+   */
+  async putFiles(files, summary, shown = this.sources.path) {
+    const { work } = this;
+    if (!work) return;
+    work.putFiles(files, summary);
+    this.#startOver(work);
+    this.#sayWhoseRun();
+    await this.show(true);
+    this.sources.open(shown);
+    if (work === this.work && (!work.hasSender || this.hasBegunRun)) await this.run();
   }
 
   /** @param {boolean} isShown */
@@ -197,7 +220,8 @@ export class CodePanel extends HTMLElement {
     const assembly = await this.#assistant.compile(work);
     if (work !== this.work) return;
     this.#clearGrades();
-    put(this.status, !assembly && make("b", { class: "bad" }, "It does not compile."));
+    const isOfTab = this.sources.mistakes.some(mistake => mistake.isOfTab);
+    put(this.status, !assembly && make("b", { class: "bad" }, isOfTab ? "It cannot run in the tab." : "It does not compile."));
     return assembly && kind ? { kind, assembly, task: kind === "exercise" ? name : undefined, needsExtras: this.#assistant.hasExtras } : undefined;
   }
 

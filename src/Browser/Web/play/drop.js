@@ -16,7 +16,7 @@ const CLUTTER = /^(\._.*|\.DS_Store|Thumbs\.db|desktop\.ini)$|\.(dll|exe|pdb|so|
 const SECRET_NAME = /^(\.env([.-].*|rc)?|(.*\.)?secrets(\..*)?\.(json|config|ya?ml)|id_(rsa|dsa|ecdsa|ed25519).*|\.(npmrc|netrc|pgpass))$/i;
 const SECRET_ENDING = /\.(env|key|pem|pfx|p12|p8|ppk|snk|crt|cer|der|jks|keystore|pubxml|publishsettings)$/i;
 /** What the compiler and a program's configuration read. */
-const ESSENTIAL = /\.(cs|csproj|props|hocon|conf|config)$|(^|\/)(appsettings[^/]*|launchSettings)\.json$/i;
+const ESSENTIAL = /\.(cs|csproj|props|targets|hocon|conf|config)$|(^|\/)(appsettings[^/]*|launchSettings)\.json$/i;
 
 const TOO_LARGE = `This program is too large for the page, which takes ${MAX_FILES} files and ${MAX_LETTERS.toLocaleString("en")} letters: `
   + "drop only the folder of one project.";
@@ -131,4 +131,31 @@ export async function readProgram(items) {
       ...leftOut(left.unusable, "because the page cannot use their names"),
     ],
   };
+}
+
+/** @type {(name: string, paths: string[]) => string} A file replaces the one of its name, or else goes into the only project. */
+function placeOf(name, paths) {
+  const namesakes = paths.filter(path => `/${path}`.toLowerCase().endsWith(`/${name.toLowerCase()}`));
+  const projects = paths.filter(path => path.endsWith(".csproj"));
+  if (namesakes.length === 1) return namesakes[0];
+  if (namesakes.length > 1 || projects.length > 1) {
+    throw new Error(`The page cannot tell which project ${shorten(name, 60)} is for: paste its text into the editor, or drop the whole folder.`);
+  }
+  return `${projects[0]?.replace(/[^/]*$/, "") ?? ""}${/^launchSettings/i.test(name) ? "Properties/" : ""}${name}`;
+}
+
+/**
+ * @param {import("./files.js").Brought[]} items Files of settings.
+ * @param {import("./work.js").Work} work The open program.
+ * @returns {Promise<Record<string, string>>} By their paths in that program. A refusal is thrown, as one sentence.
+ */
+export async function readSettings(items, work) {
+  const { texts, left } = await readTexts(await entriesOf(items));
+  if (left.secret.length > 0 || texts.length === 0) throw new Error("Nothing was changed, because the page never reads files that hold secrets.");
+  const files = Object.fromEntries(texts.map(([name, text]) => [placeOf(name, Object.keys(work.files)), text]));
+  const all = { ...work.files, ...files };
+  if (Object.keys(files).some(path => Object.hasOwn(work.unlisted, path))) throw new Error("Paste the bank's settings under Settings.");
+  if (!fits(Object.entries(all))) throw new Error(TOO_LARGE);
+  if (!arePaths(Object.keys(all))) throw new Error(PATH_RULE);
+  return files;
 }

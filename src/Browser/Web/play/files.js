@@ -50,6 +50,10 @@ export function listenForFiles(open) {
   }
 }
 
+/** @param {Brought[]} items Whether they are only files of settings, which make no program by themselves. */
+export const areSettings = items => items.every(item => item instanceof File && !item.webkitRelativePath
+  && /^(appsettings.*|launchSettings)\.json$|\.(hocon|conf|config)$/i.test(item.name));
+
 /** @param {Brought[]} items Gives the file, if they are one file that may hold a run. */
 export function runFileIn([first, ...others]) {
   const isRun = /\.json$/i.test(first.name) && !/secrets\./i.test(first.name);

@@ -4,7 +4,7 @@ import { fill, make, put } from "../base/dom.js";
 import { headerOf, listenToKeys, PageNotice } from "../run/page.js";
 import { AlgorithmSubject } from "./algorithm-subject.js";
 import { LessonDetour } from "./detour.js";
-import { lessonFileIn, listenForFiles, readRun, runFileIn } from "./files.js";
+import { areSettings, lessonFileIn, listenForFiles, readRun, runFileIn } from "./files.js";
 import { CATALOGUE, Gallery } from "./gallery.js";
 import { markEntry, RunHistory } from "./history.js";
 import { freeName, linkOfDropped } from "./kept-code.js";
@@ -248,6 +248,7 @@ class Playground {
         keepOwnLesson(file, lesson.name);
         return this.#visit();
       }
+      if (areSettings(items)) return await this.#openSettings(items);
       if (runFile) {
         const saved = await readRun(runFile);
         history.pushState(null, "", "#file");
@@ -260,6 +261,18 @@ class Playground {
     } catch (error) {
       notice.tell(error);
     }
+  }
+
+  /** @param {import("./files.js").Brought[]} items */
+  async #openSettings(items) {
+    const code = this.#akka?.hidden ? undefined : this.#akka?.code;
+    const work = code?.work;
+    if (!code || work?.codeKind !== "program") throw new Error("These are only settings. Open their program first, or drop them with it.");
+    await work.load();
+    const files = await (await import("./drop.js")).readSettings(items, work);
+    if (work !== code.work) return;
+    this.#notice.tell();
+    await code.putFiles(files, "Settings dropped", Object.keys(files)[0]);
   }
 }
 

@@ -7,7 +7,8 @@
  * @typedef {{setup: Setup, branches?: string[][], branch?: number, at?: number}} Saved A run, as links keep it.
  * @typedef {{holds?: boolean, sentence: string, way: string[], values: string[]}} Answer What the checker found.
  * @typedef {{file: string, line: number, column: number, endLine: number, endColumn: number, text: string, isWarning?: boolean,
- *   id?: string}} Mistake
+ *   isOfTab?: boolean, id?: string}} Mistake
+ * @typedef {{name: string, path: string, command?: string, isChosen: boolean, isLeftOut: boolean}} Program A project that can be started.
  * @typedef {NonNullable<import("../run/requests.js").Use["kind"]>} CodeKind
  * @typedef {{kind: CodeKind, assembly: string, task?: string, needsExtras?: boolean}} Compiled
  *

@@ -163,6 +163,11 @@ export class Work {
     this.#draft.leave();
   }
 
+  /** @type {(files: Record<string, string>, summary: string) => void} Adds or replaces these. The text before stays as a version. */
+  putFiles(files, summary) {
+    this.#replace({ ...this.edits, ...files }, summary);
+  }
+
   /** The code becomes the sender's or the lab's again. */
   reset() {
     this.#replace(this.#linkEdits, "As the link has it");

@@ -49,7 +49,7 @@ internal static partial class LaunchProfile
             program.Variables[variable.Name] = $"{variable.Value}";
         }
 
-        program.Arguments.AddRange(WordsOf($"{Member(profile.Value, "commandLineArgs")}"));
+        program.Arguments.AddRange(LaunchArguments.Split($"{Member(profile.Value, "commandLineArgs")}"));
         composition.Files.Add(FileOf(project));
         return program;
     }

@@ -21,8 +21,14 @@ internal sealed class EditorRequests(Func<string, byte[]> read)
     {
         if (request is not FileQuestion question)
         {
-            var (assembly, mistakes) = _compiler.Compile(request.Kind, request.Files, request.Originals);
-            return new JsonObject { ["assembly"] = assembly?.ToText(), ["mistakes"] = mistakes.ToJson(ToJson) };
+            return Compile(request);
+        }
+
+        // The compilation says in a sentence what such a project lacks, and its errors would only bury that.
+        if (question is PageRequest.Diagnose && request.Kind == CodeKind.Program
+            && _compiler.Programs.LeftOut.Exists(project => project.Sources.Contains(question.File)))
+        {
+            return [];
         }
 
         if (OpenFile.Of(_compiler, request.Kind, request.Files, request.Originals.Keys, question.File) is not { } file)
@@ -42,6 +48,36 @@ internal sealed class EditorRequests(Func<string, byte[]> read)
         };
     }
 
+    /// <summary>With several programs, a refusal is answered too, because choosing fewer may help.</summary>
+    private JsonObject Compile(EditorRequest request)
+    {
+        var programs = request.Kind == CodeKind.Program ? ProgramLayout.ChoicesIn(request.Files) : [];
+        var chosen = ProgramChoice.Among(programs, request.Files);
+        (Compiled? Code, List<Mistake> Mistakes) result;
+        try
+        {
+            result = _compiler.Compile(request.Kind, request.Files, request.Originals);
+        }
+        catch (BadInput refusal) when (programs.Count > 1)
+        {
+            result = (null, [Mistake.At("", 1, refusal.Message) with { IsOfTab = true }]);
+        }
+
+        return new JsonObject
+        {
+            ["assembly"] = result.Code?.ToText(),
+            ["mistakes"] = result.Mistakes.ToJson(ToJson),
+            ["programs"] = programs.ToJson(program => new JsonObject
+            {
+                ["name"] = programs.Count(other => other.Name == program.Name) > 1 ? program.Path : program.Name,
+                ["path"] = program.Path,
+                ["command"] = RunAdvice.DotNetCommandOf(program),
+                ["isChosen"] = chosen.Contains(program),
+                ["isLeftOut"] = _compiler.Programs.LeftOut.Exists(project => project.Path == program.Path),
+            }),
+        };
+    }
+
     private static JsonObject Diagnose(OpenFile file)
     {
         var diagnostics = file.Diagnostics();
@@ -52,7 +88,8 @@ internal sealed class EditorRequests(Func<string, byte[]> read)
         };
     }
 
-    private static JsonArray ToJson(IEnumerable<Diagnostic> diagnostics) => diagnostics.Take(MaxMistakes).Select(Mistake.Of).ToJson(ToJson);
+    private static JsonArray ToJson(IEnumerable<Diagnostic> diagnostics) =>
+        diagnostics.Take(MaxMistakes).Select(found => OlderAkka.Explain(found) ?? Mistake.Of(found)).ToJson(ToJson);
 
     private static JsonObject ToJson(Mistake mistake) => new()
     {
@@ -63,6 +100,7 @@ internal sealed class EditorRequests(Func<string, byte[]> read)
         ["endColumn"] = mistake.EndColumn,
         ["text"] = mistake.Text,
         ["isWarning"] = mistake.IsWarning,
+        ["isOfTab"] = mistake.IsOfTab,
         ["id"] = mistake.Id,
     };
 }
