@@ -3,8 +3,6 @@ using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using System.Text;
 using ActorLab.Playground;
-using Akka.Actor.Internal;
-using Akka.Dispatch;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Emit;
@@ -37,7 +35,7 @@ public sealed class BlockingCallTests
 
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
-    private static readonly MetadataReference[] References =
+    internal static readonly MetadataReference[] References =
     [
         .. ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator)
             .Where(path => Path.GetFileName(path).Split('.')
@@ -152,38 +150,9 @@ public sealed class BlockingCallTests
     }
 
     [Theory]
-    [InlineData("UntypedActor { protected override void OnReceive(object m) { Handle(m); }")]
-    [InlineData("UntypedActor { public A() { Become(Handle); } protected override void OnReceive(object m) { }")]
-    [InlineData("UntypedActor { public A() { Become(OnReceive); } protected override void OnReceive(object m) => Handle(m);")]
-    [InlineData("ReceiveActor { public A() { Receive<int>(m => Handle(m), m => m > 0); }")]
-    [InlineData("ReceiveActor { public A() { Become(() => ReceiveAny(Handle)); }")]
-    [InlineData("ReceiveActor { public A() { ReceiveAsync<int>(async m => Handle(m)); }")]
-    public async Task A_handler_keeps_its_context_and_holds_back_the_next_message(string actor) => Assert.Equal("1a 2b", await Run(
-        ["a", "b"],
-        $$"""
-        var system = ActorSystem.Create("test", "akka.loglevel = off");
-        var inbox = Inbox.Create(system);
-        var actor = system.ActorOf(Props.Create(() => new A()));
-        inbox.Send(actor, 1);
-        inbox.Send(actor, 2);
-        Say(inbox.Receive(TimeSpan.FromMinutes(1)));
-        Say(inbox.Receive(TimeSpan.FromMinutes(1)));
-        system.Terminate().Wait();
-        class A : {{actor}} void Handle(object m) { Thread.Sleep(0); var line = Console.ReadLine(); Sender.Tell(m + line); } }
-        """));
-
-    [Fact]
-    public async Task An_async_method_that_a_plain_handler_calls_keeps_the_context() => Assert.Equal("1", await Run([], """
-        using var system = ActorSystem.Create("test", "akka.loglevel = off");
-        Say(system.ActorOf(Props.Create(() => new A())).Ask(1).Result);
-        class A : ReceiveActor { public A() { Receive<int>(async m => { Thread.Sleep(0); Sender.Tell(m); }); } }
-        """));
-
-    [Theory]
     [InlineData("Say(1);")]
     [InlineData("Thread.Sleep(1); class Thread { public static void Sleep(int millis) { } }")]
     [InlineData("""new System.IO.StringReader("").ReadLine(); Say(new[] { 1 }.Take(1));""")]
-    [InlineData("lock (Later) { Later.Wait(); }")]
     [InlineData("unsafe { Later.Wait(); }")]
     [InlineData("try { } catch when (Later.Wait(1)) { }")]
     [InlineData("Say(from x in new[] { Later } select x.Result);")]
@@ -253,8 +222,7 @@ public sealed class BlockingCallTests
         var later = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
         var lines = new Queue<string>(typed);
         Waits.NextLine = () => later.Task.ContinueWith(_ => lines.TryDequeue(out var line) ? line : null, TaskScheduler.Default);
-        Waits.IsInPlainHandler = () =>
-            InternalCurrentActorCellKeeper.Current is not null && TaskScheduler.Current is not ActorTaskScheduler;
+        Waits.Threads = new PoolThreads();
         assembly.GetType("Probe")!.GetField("Say")!.SetValue(null, (Action<object>)said.Add);
         assembly.GetType("Probe")!.GetField("Later")!.SetValue(null, later.Task);
         var main = assembly.EntryPoint!.DeclaringType!.GetMethods(BindingFlags.Static | BindingFlags.NonPublic)
@@ -269,5 +237,19 @@ public sealed class BlockingCallTests
         }
 
         return string.Join(' ', said);
+    }
+
+    /// <summary>What needs a thread's identity is tested on the event loop, in <see cref="Parity.ParityTests"/>.</summary>
+    private sealed class PoolThreads : IThreads
+    {
+        public bool CanYield => true;
+
+        public bool HasBlockedCall => false;
+
+        public void Block(Task awaited, Action continuation) => awaited.ContinueWith(_ => continuation(), TaskScheduler.Default);
+
+        public Task RunHandler(Func<Task> handler) => throw new NotSupportedException();
+
+        public Task<IDisposable> Lock(object gate) => throw new NotSupportedException();
     }
 }

@@ -6,6 +6,7 @@ using ActorLab.BrowserPrograms;
 using ActorLab.Seeded;
 using ActorLab.Site;
 using ActorLab.Tests.Playground.Goals;
+using ActorLab.Tests.Playground.Parity;
 
 namespace ActorLab.Tests.Playground;
 
@@ -20,6 +21,7 @@ public sealed class PageProcess : IDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actorlab-page-");
     private string? _dotnet;
     private Process? _ofScripts;
+    private Process? _ofPrograms;
 
     /// <summary>Only a browser's .NET refuses to wait.</summary>
     private static Type[] HookOwners => [.. ProgramHooks.Owners.Where(owner => owner != typeof(OneThreadHooks))];
@@ -28,6 +30,12 @@ public sealed class PageProcess : IDisposable
 
     public static void Main(string[] args)
     {
+        if (args is [nameof(RealRun), var program])
+        {
+            RealRun.Execute(program);
+            return;
+        }
+
         using var input = new StreamReader(System.Console.OpenStandardInput());
         using var output = new StreamWriter(System.Console.OpenStandardOutput()) { AutoFlush = true };
         _ = new EventLoop(0);
@@ -35,19 +43,25 @@ public sealed class PageProcess : IDisposable
         GenericHostObserver.Install();
         while (input.ReadLine() is { } line)
         {
-            output.WriteLine(args is [nameof(GoalTrial)]
-                ? JsonSerializer.Serialize(JsonSerializer.Deserialize<GoalTrial>(line)!.Run())
-                : JsonSerializer.Serialize(JsonSerializer.Deserialize<ClusterScript>(line)!.Play()));
+            output.WriteLine(args[0] switch
+            {
+                nameof(GoalTrial) => JsonSerializer.Serialize(JsonSerializer.Deserialize<GoalTrial>(line)!.Run()),
+                nameof(TabRun) => JsonSerializer.Serialize(JsonSerializer.Deserialize<TabRun>(line)!.Play()),
+                _ => JsonSerializer.Serialize(JsonSerializer.Deserialize<ClusterScript>(line)!.Play()),
+            });
         }
     }
 
     public void Dispose()
     {
         End(_ofScripts);
+        End(_ofPrograms);
         _folder.Delete(recursive: true);
     }
 
     internal Task<PlayedScript> Play(ClusterScript script) => Ask<PlayedScript>(_ofScripts ??= Start(nameof(ClusterScript)), $"{script}");
+
+    internal Task<TabOutcome> Play(TabRun run) => Ask<TabOutcome>(_ofPrograms ??= Start(nameof(TabRun)), JsonSerializer.Serialize(run));
 
     /// <summary>Each trial has a process of its own, which frees the programs that it has loaded.</summary>
     internal async Task<GoalScore[]> Run(GoalTrial trial)

@@ -4,8 +4,6 @@ using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Playground;
-using Akka.Actor.Internal;
-using Akka.Dispatch;
 
 namespace ActorLab.BrowserPrograms;
 
@@ -34,8 +32,7 @@ public class ProgramApplication : IPageApplication
             ProgramProcess.Current?.Start is { } start ? [start.Program.Location, .. start.Manifest.Arguments] : null;
         Waits.NextLine = () => ProgramProcess.Current!.NextLine();
         Waits.RunningProcess = () => ProgramProcess.Current!;
-        Waits.IsInPlainHandler = () =>
-            InternalCurrentActorCellKeeper.Current is not null && TaskScheduler.Current is not ActorTaskScheduler;
+        Waits.Threads = new LoopThreads();
     }
 
     public virtual bool IsOwn => true;

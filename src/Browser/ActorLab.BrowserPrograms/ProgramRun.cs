@@ -1,6 +1,7 @@
 using ActorLab.Agent;
 using ActorLab.Applications;
 using ActorLab.Checking;
+using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Inspection;
 using ActorLab.Workbench;
@@ -10,6 +11,9 @@ namespace ActorLab.BrowserPrograms;
 /// <summary>One run of a reader's program: its processes, its output, and its checks.</summary>
 internal sealed class ProgramRun : IApplicationRun
 {
+    private const string NoSeeds =
+        "The program names no seed nodes, so its nodes form no cluster. Set akka.cluster.seed-nodes, or press Join the nodes.";
+
     /// <summary>Somebody who starts a server and then its client takes a moment between the two.</summary>
     private static readonly TimeSpan BetweenPrograms = TimeSpan.FromSeconds(1);
 
@@ -24,12 +28,14 @@ internal sealed class ProgramRun : IApplicationRun
     private readonly OrderedDictionary<string, ProgramProcess> _processes = [];
 
     private RunFinding? _crash;
+    private bool _hasJoined;
 
     public ProgramRun(LiveCluster cluster, LoadedProgram program)
     {
         _cluster = cluster;
         _program = program;
         Log = cluster.Log = new OwnLog(program.Assemblies);
+        cluster.Loop.Warn = text => Log.Add(NodeProcess.Current.Name, "warn", text);
         _awaits = new LongAwaits(Log);
         _settings = new SystemSettings(cluster, program);
         NodeFolder.EraseAll();
@@ -111,13 +117,31 @@ internal sealed class ProgramRun : IApplicationRun
     {
         string[] reading = [.. _processes.Values.Where(process => process.IsReading).Select(process => process.Name)];
         _awaits.Look(_cluster.Messages.State, reading);
+        var canJoin = Joiners().Count > 0;
+        _hasJoined |= canJoin && _cluster.Nodes.Any(IsMember);
         return frame with
         {
             OwnLog = _program.IsPrecompiledBank ? null : Log.Lines, // It prints nothing, and its dead letters would hide the events.
             Values = Lesson?.Look(living),
-            Explanation = frame.Explanation.Length > 0 ? frame.Explanation : [new(AkkaTopic.Calm, [], Explain(living, reading))],
-            Program = new ProgramFrame([.. _settings.Replaced], reading, Clients?.Phase ?? ClientsPhase.None),
+            Explanation = canJoin && !_hasJoined ? [new(AkkaTopic.Calm, [], NoSeeds)]
+                : frame.Explanation.Length > 0 ? frame.Explanation
+                : [new(AkkaTopic.Calm, [], Explain(living, reading))],
+            Program = new ProgramFrame([.. _settings.Replaced], reading, Clients?.Phase ?? ClientsPhase.None) { CanJoin = canJoin },
         };
+    }
+
+    /// <summary>Does what seed nodes would do: the nodes that are in no cluster join a member, or else the first of them.</summary>
+    /// <returns>The node that they join.</returns>
+    /// <exception cref="CommandFailed">There is no such node.</exception>
+    public string JoinAll()
+    {
+        var joiners = Joiners();
+        var member = joiners.Count == 0
+            ? throw new CommandFailed("No node waits to be joined.")
+            : _cluster.Nodes.FirstOrDefault(IsMember) ?? joiners[0];
+        joiners.ForEach(node => node.Membership!.JoinSeedNodes([member.Membership!.SelfAddress]));
+        _hasJoined = true;
+        return member.Name;
     }
 
     public RunFinding[] Verdicts(long now)
@@ -145,6 +169,11 @@ internal sealed class ProgramRun : IApplicationRun
 
         return Clients?.Revise(verdicts, now) ?? [.. verdicts];
     }
+
+    private static bool IsMember(RunningNode node) => node is { Life: NodeState.Running, Membership.State.Members.Count: > 0 };
+
+    private List<RunningNode> Joiners() => !_settings.LacksSeeds ? []
+        : [.. _cluster.Nodes.Where(node => node is { Life: NodeState.Running, Membership.IsTerminated: false } && !IsMember(node))];
 
     private string Explain(List<RunningNode> living, string[] reading)
     {

@@ -66,7 +66,7 @@ internal sealed record ClusterScript(int Nodes, string Settings, int Seconds, pa
         }
     }
 
-    private static string TextOf(Output output) => (output as Output.Line)?.Text ?? OutputJson.Write(output).ToJsonString();
+    public static string TextOf(Output output) => (output as Output.Line)?.Text ?? OutputJson.Write(output).ToJsonString();
 
     private static IEnumerable<string> TextsOf(ClusterMoment moment) => moment.Akka.Explanation
         .Select(sentence => $"says: {sentence.Text}").Concat(moment.Verdicts.Select(verdict => $"{verdict.Name}: {verdict.Verdict}"));

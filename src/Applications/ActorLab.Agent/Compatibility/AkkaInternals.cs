@@ -64,6 +64,14 @@ public static class AkkaInternals
     public static readonly AkkaMember QuerySystem =
         new(AkkaUse.Browser, "Akka.Persistence.Query", "PersistenceQuery", "_system", "ExtendedActorSystem");
 
+    // To hold an actor in a browser while its handler blocks.
+    public static readonly AkkaMember SuspendMailbox = new(AkkaUse.Browser, "Akka", "Dispatch.MessageDispatcher", "Suspend", "ActorCell");
+    public static readonly AkkaMember ResumeMailbox = new(AkkaUse.Browser, "Akka", "Dispatch.MessageDispatcher", "Resume", "ActorCell");
+    public static readonly AkkaMember SystemInvoke = new(AkkaUse.Browser, "Akka", "Actor.ActorCell", "SystemInvoke", "ISystemMessage");
+    public static readonly AkkaMember MessageInHand =
+        new(AkkaUse.Browser, "Akka", "Actor.ActorCell", "<CurrentMessage>k__BackingField", "Object");
+    public static readonly AkkaMember Continuation = new(AkkaUse.Browser, "Akka", "Dispatch.SysMsg.ActorTaskSchedulerMessage");
+
     // To see which additions a replicated set or map holds.
     public static readonly AkkaMember SetDots = new(AkkaUse.RoleNodes, Data, "ORSet`1", "ElementsMap", "ImmutableDictionary`2");
     public static readonly AkkaMember SetVersion = new(AkkaUse.RoleNodes, Data, "ORSet`1", "VersionVector", "VersionVector");

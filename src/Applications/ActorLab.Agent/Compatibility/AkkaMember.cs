@@ -90,7 +90,7 @@ public sealed class AkkaMember(AkkaUse use, string assembly, string type, string
 
     public void Set(object? owner, object? value) => ((FieldInfo)Info).SetValue(owner, value);
 
-    public void Call(object owner) => ((MethodInfo)Info).Invoke(owner, null);
+    public void Call(object owner, params object[] arguments) => ((MethodInfo)Info).Invoke(owner, arguments);
 
     public override string ToString() => name is null ? TypeName : $"{TypeName}.{name}";
 

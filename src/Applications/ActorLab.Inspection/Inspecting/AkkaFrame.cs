@@ -41,6 +41,9 @@ public sealed record ProgramFrame(string[] Replaced, string[] Reading, ClientsPh
 {
     /// <summary>The first hop of the last request that the reader has sent; null for none, and in a browser.</summary>
     public int? TypedHop { get; init; }
+
+    /// <summary>Whether it names no seed nodes, and has a node that the reader can still join to a cluster.</summary>
+    public bool CanJoin { get; init; }
 }
 
 public enum ClientsPhase

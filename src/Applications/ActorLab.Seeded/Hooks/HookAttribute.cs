@@ -23,6 +23,9 @@ public sealed class HookAttribute : Attribute
     /// <summary>Whether a hook that <see cref="IsBefore"/> gets <c>this</c> by reference too.</summary>
     public bool ChangesThis { get; init; }
 
+    /// <summary>Whether a hook that <see cref="IsBefore"/> returns true to skip the method, which has no result.</summary>
+    public bool MaySkip { get; init; }
+
     /// <summary>Whether the hook runs after .NET's own code. It gets any result before the arguments, and returns one.</summary>
     public bool IsAfter { get; init; }
 
@@ -31,7 +34,7 @@ public sealed class HookAttribute : Attribute
         from method in owner.GetMethods().OrderBy(one => one.Name, StringComparer.Ordinal)
         from hook in method.GetCustomAttributes<HookAttribute>().OrderBy(one => $"{one.Target}", StringComparer.Ordinal).Index()
         let site = new HookSite(FieldOf(method, hook.Index), hook.Item.Target, hook.Item.IsBefore, hook.Item.ChangesThis, hook.Item.IsAfter)
-        select (method, site with { ParameterCount = method.GetParameters().Length });
+        select (method, site with { ParameterCount = method.GetParameters().Length, MaySkip = hook.Item.MaySkip });
 
     /// <summary>The name of the field that points to a hook, for one of its targets.</summary>
     public static string FieldOf(MethodInfo hook, int target) => $"{hook.DeclaringType!.Name}_{hook.Name}{target}";

@@ -138,7 +138,7 @@ public static class Patcher
         var il = method.Body.GetILProcessor();
         var module = method.Module;
         var original = method.Body.Instructions[0];
-        var site = new CallSite(isBefore ? module.TypeSystem.Void : method.ReturnType);
+        var site = new CallSite(hook.MaySkip ? module.TypeSystem.Boolean : isBefore ? module.TypeSystem.Void : method.ReturnType);
         List<Instruction> code = [il.Create(OpCodes.Ldsfld, module.ImportReference(isOn)), il.Create(OpCodes.Brfalse, original)];
         if (hook.ChangesThis)
         {
@@ -160,7 +160,16 @@ public static class Patcher
         }
 
         code.AddRange([il.Create(OpCodes.Ldsfld, module.ImportReference(pointer)), il.Create(OpCodes.Calli, site)]);
-        code.AddRange(isBefore ? [] : [il.Create(OpCodes.Ret)]);
+        if (hook.MaySkip)
+        {
+            code.Add(il.Create(OpCodes.Brfalse, original));
+        }
+
+        if (hook.MaySkip || !isBefore)
+        {
+            code.Add(il.Create(OpCodes.Ret));
+        }
+
         foreach (var instruction in code)
         {
             il.InsertBefore(original, instruction);

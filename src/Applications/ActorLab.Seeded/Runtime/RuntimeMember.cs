@@ -51,4 +51,7 @@ public sealed record HookSite(string Name, RuntimeMember Target, bool IsBefore =
 {
     /// <summary>How many parameters the hook has; null if that is not checked.</summary>
     public int? ParameterCount { get; init; }
+
+    /// <inheritdoc cref="HookAttribute.MaySkip"/>
+    public bool MaySkip { get; init; }
 }

@@ -1,12 +1,16 @@
 using System.Reflection;
 using System.Runtime.Loader;
 using System.Text;
+using System.Text.RegularExpressions;
 using ActorLab.Playground;
 
 namespace ActorLab.BrowserCluster;
 
-/// <summary>Loads a reader's code. Akka and its serializer remember types by name, so each copy gets a number in its name.</summary>
-public static class OwnAssemblies
+/// <summary>
+/// Loads a reader's code. Akka and its serializer remember types by name, so each copy gets a number in its name. The compiler makes
+/// the reader's code ask this class for names, and it answers without that number.
+/// </summary>
+public static partial class OwnAssemblies
 {
     private static int _loads;
 
@@ -26,4 +30,20 @@ public static class OwnAssemblies
             return AssemblyLoadContext.Default.LoadFromStream(new MemoryStream(copy));
         });
     }
+
+    public static AssemblyName GetName(object assembly)
+    {
+        var name = ((Assembly)assembly).GetName();
+        name.Name = WithoutNumbers(name.Name);
+        return name;
+    }
+
+    public static string? FullName(object assembly) => WithoutNumbers(((Assembly)assembly).FullName);
+
+    public static string? AssemblyQualifiedName(object type) => WithoutNumbers(((Type)type).AssemblyQualifiedName);
+
+    private static string? WithoutNumbers(string? name) => name is null ? null : Number().Replace(name, "");
+
+    [GeneratedRegex(@"-Your\d{8}Actors")]
+    private static partial Regex Number();
 }

@@ -10,6 +10,8 @@ public static class CodeGuard
     private const int MaxStepsAtOneTime = 20_000;
     private const int MaxBlockedSeconds = 20;
 
+    private const string WithThreads = "; lab play runs it as it is";
+
     /// <summary>The interpreter's stack has a megabyte.</summary>
     private const int MaxStackBytes = 400_000;
 
@@ -33,6 +35,9 @@ public static class CodeGuard
 
     /// <summary>Where the reader's code was last seen in the present step; null if it has not run.</summary>
     internal static (string File, int Line)? Place => HasRunInStep ? _place : null;
+
+    /// <summary>Such as <c>line 7 of Program.cs</c>.</summary>
+    internal static string PlaceInWords => $"line {_place.Line} of {_place.File}";
 
     /// <summary>Told the place of each <see cref="MayHandle"/>.</summary>
     internal static Action<string, int>? Handling { get; set; }
@@ -75,7 +80,7 @@ public static class CodeGuard
     public static string? Vary(string? fact) => EventLoop.Current.Variation is { } variation ? $"other{variation.Salt}" : fact;
 
     public static void StartThread(string file, int line) =>
-        Halt((file, line), "starts a thread, which a browser cannot do: use a child actor, or Task.Run with PipeTo");
+        Halt((file, line), $"starts a thread, which a browser cannot do: use a child actor, or Task.Run with PipeTo{WithThreads}");
 
     public static void BeginMoment(TimeSpan end)
     {
@@ -114,7 +119,8 @@ public static class CodeGuard
 
         if (blocked is { } place && (now - _momentEnd).TotalSeconds > MaxBlockedSeconds)
         {
-            Halt(place, $"has blocked the page's only thread for {MaxBlockedSeconds} s: use await in an async handler, or PipeTo");
+            var advice = $"use await in an async handler, or PipeTo{WithThreads}";
+            Halt(place, $"has blocked the page's only thread for {MaxBlockedSeconds} s: {advice}");
         }
 
         _rounds = 0;
@@ -125,9 +131,12 @@ public static class CodeGuard
     {
         if (Place is { } place)
         {
-            Halt(place, "blocks until another thread signals, and a browser has none: wait for a message, or await a task");
+            Halt(place, $"blocks until another thread signals, and a browser has none: wait for a message, or await a task{WithThreads}");
         }
     }
+
+    internal static void RefuseToOverlap((string File, int Line) outer, (string File, int Line) inner) => Halt(
+        outer, $"should go on while line {inner.Line} of {inner.File} blocks, and the page has one thread for both{WithThreads}");
 
     /// <param name="reason">What the last line of the reader's code does, as the rest of a sentence.</param>
     public static void Refuse(string reason) => Halt(_place, reason);

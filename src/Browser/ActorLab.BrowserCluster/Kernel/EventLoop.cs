@@ -1,7 +1,7 @@
+using System.Diagnostics.CodeAnalysis;
 using ActorLab.Agent;
 using ActorLab.Seeded;
 using Akka.Actor;
-using Akka.Actor.Internal;
 using static ActorLab.Seeded.DotNetInternals.OfBrowser;
 
 namespace ActorLab.BrowserCluster;
@@ -15,11 +15,10 @@ public sealed class EventLoop
     private const int MaxStepsAtOnce = 500_000;
     private const ulong HashPrime = 1_099_511_628_211;
 
-    private static readonly ExecutionContext NoContext = ExecutionContext.Capture()!;
-
     private readonly Queue<Work> _ready = new();
     private readonly Stack<Work> _depthFirst = new();
     private readonly PriorityQueue<Work, long> _timers = new();
+    private readonly NestedWaits _waits = new();
     private readonly ulong _seed;
     private Dice _latencies;
     private long _now;
@@ -53,6 +52,16 @@ public sealed class EventLoop
 
     /// <summary>What the record of messages knows of the present step. Work inherits the cause of the step that makes it.</summary>
     public RecordedThread Recorded { get; } = new();
+
+    /// <summary>The thread that the present step would have. Each step has a new one, unless it goes on after a blocking call.</summary>
+    [AllowNull]
+    internal VirtualThread Thread { get => field ??= new(); set; }
+
+    /// <summary>The actors whose handlers block.</summary>
+    internal Dictionary<ActorCell, BlockedActor> BlockedActors { get; } = [];
+
+    /// <summary>Takes a sentence about the running process for the program's log.</summary>
+    public Action<string>? Warn { get; set; }
 
     /// <summary>Null for a run that the page shows.</summary>
     public RunVariation? Variation { get; init; }
@@ -147,11 +156,15 @@ public sealed class EventLoop
         var blocked = CodeGuard.Place;
         var cause = Recorded.Cause;
         var limit = _steps + MaxStepsAtOnce;
-        new ThreadContext(null, null, null, NoContext).Restore();
+        var thread = Thread;
+        var outerWaits = _waits.Begin(blocked, deadline, isDone);
+        thread.Outermost = null; // Its calls that have blocked go on during this wait.
+        ThreadContext.None.Restore();
         try
         {
             while (isDone?.Invoke() != true && Next(deadline.Ticks) is { } work)
             {
+                _waits.RequireNoneOverdue(outerWaits, Now);
                 try
                 {
                     Run(work);
@@ -167,9 +180,13 @@ public sealed class EventLoop
                     throw new TimeoutException($"The nodes took {MaxStepsAtOnce:N0} steps without a rest, which is too much for a page.");
                 }
             }
+
+            _waits.RequireNoneOverdue(outerWaits, Now);
         }
         finally
         {
+            _waits.End(outerWaits);
+            Thread = thread;
             Process = process;
             Recorded.Cause = cause;
             caller.Restore();
@@ -223,6 +240,7 @@ public sealed class EventLoop
         }
 
         Process = work.Owner;
+        Thread = null;
         Recorded.Cause = work.Owner == Driver ? 0 : work.Cause;
         _steps++;
         _drawsInStep = 0;
@@ -233,7 +251,7 @@ public sealed class EventLoop
                 action();
                 break;
             case Task task:
-                ExecuteDirectly(task, Thread.CurrentThread);
+                ExecuteDirectly(task, System.Threading.Thread.CurrentThread);
                 break;
             default:
                 ((IThreadPoolWorkItem)work.Item).Execute();
@@ -242,19 +260,4 @@ public sealed class EventLoop
     }
 
     private sealed record Work(LoopProcess Owner, object Item, int Cause);
-
-    /// <summary>What a thread knows about its current work. The steps that run during a wait must not inherit it.</summary>
-    private sealed record ThreadContext(ActorCell? Cell, Task? Task, SynchronizationContext? Synchronization, ExecutionContext? Execution)
-    {
-        public static ThreadContext Capture() =>
-            new(InternalCurrentActorCellKeeper.Current, CurrentTask(null), SynchronizationContext.Current, ExecutionContext.Capture());
-
-        public void Restore()
-        {
-            InternalCurrentActorCellKeeper.Current = Cell;
-            CurrentTask(null) = Task;
-            SynchronizationContext.SetSynchronizationContext(Synchronization);
-            ExecutionContext.Restore(Execution ?? NoContext);
-        }
-    }
 }

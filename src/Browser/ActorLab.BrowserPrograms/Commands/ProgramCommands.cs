@@ -16,6 +16,8 @@ internal sealed class ProgramCommands(Func<ProgramRun> reach)
             Parameter.Text("line", "it may be empty", MaxLine).Optional().OrEmpty(),
             Parameter.Node("node", "whose console; the first that waits for input if omitted").AsSwitch()).Doing(Type),
         FaultSyntax.Reading("program output", "Shows the last 10,000 lines that the program has printed or logged.").Doing(ShowOutput),
+        FaultSyntax.Of("program join", "Joins the nodes of a program that names no seed nodes.")
+            .Doing(c => c.Line($"The nodes join {reach().JoinAll()}")),
     ]);
 
     private void Type(CommandContext c)

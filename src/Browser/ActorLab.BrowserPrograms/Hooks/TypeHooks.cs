@@ -7,8 +7,34 @@ namespace ActorLab.BrowserPrograms;
 /// <summary>Leads reflection to a program's types, whose assemblies are renamed, and to its static fields, which have moved.</summary>
 internal static class TypeHooks
 {
+    private const int ByteArraySerializer = 4;
+
+    private static ProcessAssemblies? Visible => ProgramProcess.Current?.Assemblies ?? LoadedProgram.Current?.All;
+
+    [Hook("System.Reflection.Assembly", "Load(String)", IsBefore = true)]
+    public static void LoadByName(ref string name) => name = name is null ? name! : Visible?.ResolveAssembly(name) ?? name;
+
+    [Hook("System.Reflection.Assembly", "Load(AssemblyName)", IsBefore = true)]
+    public static void Load(ref AssemblyName name)
+    {
+        if (name?.Name is { } plain && Visible?.ResolveAssembly(plain) is { } loaded)
+        {
+            name = new AssemblyName(loaded);
+        }
+    }
+
+    /// <summary>The serializers remember the types of all processes, so they would find one that this process lacks.</summary>
+    [Hook("Akka.Serialization.Serialization", "Deserialize(Byte[],Int32,String)", "Akka", IsBefore = true)]
+    public static void Deserialize(object serialization, ref byte[] bytes, ref int serializer, ref string? manifest)
+    {
+        if (serializer != ByteArraySerializer)
+        {
+            ProgramProcess.Current?.Assemblies.RequireTypesOf(bytes, manifest);
+        }
+    }
+
     [Hook("System.Type", "GetType(String)", IsBefore = true)]
-    public static void FindType(ref string name) => name = name is null ? name! : LoadedProgram.Current?.Resolve(name) ?? name;
+    public static void FindType(ref string name) => name = name is null ? name! : Visible?.ResolveType(name) ?? name;
 
     [Hook("System.Type", "GetType(String,Boolean)", IsBefore = true)]
     public static void RequireType(ref string name, ref bool throws) => FindType(ref name);

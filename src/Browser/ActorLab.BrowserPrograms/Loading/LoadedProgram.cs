@@ -18,7 +18,10 @@ internal sealed record LoadedProgram
     public LoadedProgram(Compiled code)
         : this(OwnAssemblies.LoadAfresh(code.Assemblies))
     {
-        NeedsOwnAddresses = code.Assemblies.Any(NamesMembersByAddress);
+        var calls = code.Assemblies.SelectMany(CallsIn).ToList();
+        NeedsOwnAddresses = calls.Exists(
+            call => call is ("Cluster", "Join" or "JoinAsync" or "JoinSeedNodes" or "JoinSeedNodesAsync") or ("ClusterClient", _));
+        DiscoversSeeds = calls.Exists(call => call.Member is "BootstrapFromDocker" or "WithClusterBootstrap");
         UsesImmutableHashes = code.Assemblies.Any(NamesImmutableHashes);
     }
 
@@ -50,6 +53,9 @@ internal sealed record LoadedProgram
     /// <summary>Each comes after those that it refers to.</summary>
     public Assembly[] Assemblies { get; }
 
+    /// <summary>What the lab's own work can load.</summary>
+    public ProcessAssemblies All => field ??= new ProcessAssemblies(Assemblies, lacking: []);
+
     public FakeData FakeData { get; }
 
     /// <inheritdoc cref="IPageApplication.Typed"/>
@@ -73,6 +79,9 @@ internal sealed record LoadedProgram
     /// <summary>Whether it joins or contacts a cluster by addresses in its code, which would not work with those of the lab.</summary>
     public bool NeedsOwnAddresses { get; }
 
+    /// <summary>Whether it asks its deployment for seed nodes, through a package that the tab replaces.</summary>
+    public bool DiscoversSeeds { get; }
+
     /// <summary>Only such a program gets each process's own order of immutable sets, because that slows down Akka's sets too.</summary>
     public bool UsesImmutableHashes { get; }
 
@@ -86,28 +95,25 @@ internal sealed record LoadedProgram
     /// <summary>Each process has an instance of its own.</summary>
     public ClusterApp CreateDescription() => (ClusterApp)Activator.CreateInstance(_description!, nonPublic: true)!;
 
-    /// <summary>Settings name a type by the assembly that it has in a real build.</summary>
-    /// <returns>The name under which the type is found here; for any other type, the same name.</returns>
-    public string Resolve(string typeName)
-    {
-        if (typeName.Split(',', StringSplitOptions.TrimEntries) is not [var type, var assembly, ..] || type.Contains('['))
-        {
-            return typeName;
-        }
+    /// <summary>The assemblies in the folder of a program. A description is loaded into each process, and brings all projects.</summary>
+    public Assembly[] DeployedWith(Assembly program) => _description is not null ? Assemblies :
+    [
+        .. program.GetCustomAttributes<AssemblyMetadataAttribute>().Where(metadata => metadata.Key == ProgramAssembly.ReferenceKey)
+            .SelectMany(reference => DeployedWith(Assemblies.First(assembly => NameOf(assembly) == reference.Value)))
+            .Append(program).Distinct(),
+    ];
 
-        // A pasted file has no project, so nobody knows what its assembly is called.
-        var own = Array.Find(Assemblies, known => NameOf(known) == assembly) ?? OfLooseFiles;
-        return own?.GetType(type) is null ? typeName : $"{type}, {own.GetName().Name}";
-    }
-
-    private static bool NamesMembersByAddress(byte[] image)
+    private static List<(string Type, string Member)> CallsIn(byte[] image)
     {
         using var file = new PEReader(new MemoryStream(image));
         var metadata = file.GetMetadataReader();
-        return metadata.MemberReferences.Select(metadata.GetMemberReference).Any(member =>
-            member.Parent.Kind == HandleKind.TypeReference
-            && (metadata.GetString(metadata.GetTypeReference((TypeReferenceHandle)member.Parent).Name), metadata.GetString(member.Name))
-                is ("Cluster", "Join" or "JoinAsync" or "JoinSeedNodes" or "JoinSeedNodesAsync") or ("ClusterClient", _));
+        return
+        [
+            .. from member in metadata.MemberReferences.Select(metadata.GetMemberReference)
+               where member.Parent.Kind == HandleKind.TypeReference
+               let type = metadata.GetTypeReference((TypeReferenceHandle)member.Parent)
+               select (metadata.GetString(type.Name), metadata.GetString(member.Name)),
+        ];
     }
 
     private static bool NamesImmutableHashes(byte[] image)

@@ -52,6 +52,8 @@ internal sealed class ProgramProcess
         _statics = new() { HashSalt = Dice.Scramble(Dice.Fold($"{cluster.Setup.Seed} {node.Name} {cluster.Loop.Micros}")) };
         _prompts = new Prompts(program.Typed);
         Start = start;
+        var deployed = program.DeployedWith(start.Program);
+        Assemblies = new ProcessAssemblies(deployed, lacking: [.. program.Assemblies.Except(deployed)]);
         Agent = new TabAgent(node, start, program);
         Variables = new(start.Manifest.Environment) { ["ACTORLAB_NODE"] = Name, ["TMPDIR"] = $"{Folder}/tmp" };
         node.Process.Entered = Enter;
@@ -63,6 +65,8 @@ internal sealed class ProgramProcess
     public string Name => _node.Name;
 
     public NodeStart Start { get; }
+
+    public ProcessAssemblies Assemblies { get; }
 
     public bool HasOwnOrderOfSets => _program.UsesImmutableHashes;
 

@@ -28,6 +28,9 @@ internal sealed class SystemSettings(LiveCluster cluster, LoadedProgram program)
     /// <summary>Whether the program is a cluster whose nodes the lab arranges. Its first actor system with remoting decides that.</summary>
     public bool HasLabAddresses { get; private set; }
 
+    /// <summary>Whether it is such a cluster, but names no seed nodes. Its nodes then wait to be joined.</summary>
+    public bool LacksSeeds { get; private set; }
+
     /// <summary>What <c>bank configure</c> has given the nodes that start from now on.</summary>
     public ClusterTuning Tuning { get; set; } = ClusterTuning.None;
 
@@ -105,6 +108,12 @@ internal sealed class SystemSettings(LiveCluster cluster, LoadedProgram program)
         else if (Tuning.Seeds is { } chosen)
         {
             hocon.Set(SettingRules.SeedNodes, chosen.Select(seed => $"{NodeAddresses.Of(seed, system)}"));
+        }
+        else if (hasCluster && program is { Manifest: null, DiscoversSeeds: false }
+            && hocon.Own.GetStringList(SettingRules.SeedNodes, []) is [])
+        {
+            LacksSeeds = true;
+            Say($"The lab gives the nodes their addresses, such as {NodeAddresses.Of("n1", _firstSystem)}.");
         }
         else if (hasCluster && !cluster.Settings.UsedBy(node.Name).Exists(setting => setting.Path == SettingRules.SeedNodes))
         {

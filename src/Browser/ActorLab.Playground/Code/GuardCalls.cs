@@ -21,14 +21,8 @@ public static class GuardCalls
             Guard(method, guard);
         }
 
-        foreach (var method in module.GetMemberReferences().Where(IsNativeOfEnvironment))
-        {
-            method.DeclaringType = new TypeReference(cluster.Name, "OwnEnvironment", module, cluster);
-        }
+        ReplacedCalls.Redirect(module, cluster);
     }
-
-    private static bool IsNativeOfEnvironment(MemberReference member) =>
-        member is { Name: "Exit" or "FailFast" or "GetCommandLineArgs", DeclaringType.FullName: "System.Environment" };
 
     private static void Guard(MethodDefinition method, TypeReference guard)
     {
@@ -118,8 +112,9 @@ public static class GuardCalls
         _ when instruction.Previous?.OpCode.OpCodeType == OpCodeType.Prefix => null,
         MethodReference { Name: "Start" or "UnsafeStart", DeclaringType.FullName: "System.Threading.Thread" } => "StartThread",
         MethodReference { Name: "Wait" or "WaitAll" or "WaitAny" or "WaitOne" or "Sleep" or "get_Result" or "GetResult" } => "MayBlock",
+        MethodReference { DeclaringType.Name: nameof(Waits) } => "MayBlock",
         MethodReference { Name: "ReadLine" or "ReadKey" or "Read" or "get_In", DeclaringType.FullName: "System.Console" } => "MayBlock",
-        MethodReference method when IsNativeOfEnvironment(method) => "MayBlock",
+        MethodReference method when ReplacedCalls.OwnerOf(method) is not null => "MayBlock",
         MethodReference { DeclaringType.FullName: "System.Diagnostics.Stopwatch" } => "ReadClock",
         MethodReference { Name: "get_Now" or "get_UtcNow" or "GetUtcNow" or "get_TickCount" or "get_TickCount64" } => "ReadClock",
         _ => null,

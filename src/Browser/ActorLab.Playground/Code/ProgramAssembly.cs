@@ -9,6 +9,9 @@ public static class ProgramAssembly
     /// <summary>Begins the name of a resource that is a file beside the program. The engine writes it to each node's folder.</summary>
     public const string FilePrefix = "ActorLab.Files/";
 
+    /// <summary>The key of the metadata that names a referenced project. The compiler drops a reference that no code uses.</summary>
+    public const string ReferenceKey = "ActorLab.Reference";
+
     /// <param name="image">With its symbols embedded.</param>
     /// <param name="read">Gives the bytes of a library, or of another project as it was compiled.</param>
     public static byte[] Prepare(byte[] image, Func<string, byte[]> read) => Rewriting.Apply(image, read, module =>

@@ -168,6 +168,8 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
         string[] symbols = [.. project.Symbols];
         var generated = UsingsOf(project, files).Select(name => $"global using {name};").Concat(all.Where(other => other != project)
             .Select(other => $"[assembly: System.Runtime.CompilerServices.InternalsVisibleTo(\"{other.AssemblyName}\")]"));
+        generated = generated.Concat(all.Where(other => project.References.Contains(other.Path))
+            .Select(other => $"[assembly: System.Reflection.AssemblyMetadata(\"{ProgramAssembly.ReferenceKey}\", \"{other.Name}\")]"));
         var inProjectFile = ProjectFile.IsSource(project.Path) ? $"the usings of {project.Name}" : project.Path;
         return
         [

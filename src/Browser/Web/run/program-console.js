@@ -25,6 +25,7 @@ export class ProgramConsole extends HTMLElement {
   #wholeOutput = button("All output", () => openWholeOutput(this.#backend), { class: "whole-output" });
   #replaced = button("", () => this.#showReplaced());
   #finish = button("Finish and check", () => this.#check(), { title: WHAT_FINISH_DOES });
+  #join = button("Join the nodes", () => this.#joinNodes(), { class: "primary" });
   #backend;
 
   /** @param {Backend} backend */
@@ -32,7 +33,7 @@ export class ProgramConsole extends HTMLElement {
     super();
     this.#backend = backend;
     this.hidden = true;
-    this.append(this.#lines, make("div", { class: "buttons" }, this.#form, this.#finish, this.#wholeOutput, this.#replaced));
+    this.append(this.#lines, make("div", { class: "buttons" }, this.#form, this.#join, this.#finish, this.#wholeOutput, this.#replaced));
     backend.frames.add(({ akka }) => this.#show(akka));
   }
 
@@ -40,12 +41,13 @@ export class ProgramConsole extends HTMLElement {
   #show(akka) {
     this.hidden = !akka?.program || !akka.ownLog; // The unedited bank has no output, and its page is about the cluster.
     if (!akka?.program || this.hidden) return;
-    const { program: { reading, replaced, clients }, ownLog = [], nodes } = akka;
+    const { program: { reading, replaced, clients, canJoin }, ownLog = [], nodes } = akka;
     this.#lines.hidden = !isStandalone(akka);
     this.#wholeOutput.hidden = this.#lines.hidden;
     this.classList.toggle("alone", !this.#lines.hidden);
     if (!this.#lines.hidden) this.#showLines(ownLog, nodes.length > 1);
     this.#showInput(reading);
+    this.#join.hidden = !canJoin;
     this.#finish.hidden = clients === "none";
     this.#finish.disabled = clients !== "sending";
     this.#replaced.hidden = replaced.length === 0;
@@ -80,6 +82,11 @@ export class ProgramConsole extends HTMLElement {
     const line = this.#input.value;
     this.#input.value = "";
     await this.#backend.commands.run("program", "input", { line, node: this.#reader.value || undefined });
+    this.#backend.playback?.play();
+  }
+
+  async #joinNodes() {
+    await this.#backend.commands.run("program", "join");
     this.#backend.playback?.play();
   }
 

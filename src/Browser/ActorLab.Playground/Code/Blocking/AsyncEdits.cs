@@ -7,14 +7,16 @@ namespace ActorLab.Playground;
 internal static class AsyncEdits
 {
     private const string TaskType = "global::System.Threading.Tasks.Task";
-    private const string RunTask = "this.RunTask(async () => ";
+    private const string RunTask = $"this.RunTask(() => {KnownWaits.Helpers}.{nameof(Waits.AsHandler)}(async () => ";
+    private const string Blocking = $"await {KnownWaits.Helpers}.{nameof(Waits.Blocking)}(";
+    private const string Returned = $"await {KnownWaits.Helpers}.{nameof(Waits.Returned)}(";
 
     public static List<SourceEdit> Of(BlockingFunction function)
     {
         List<SourceEdit> edits = [.. HeaderOf(function), .. function.Sites.SelectMany(site => site.Rename)];
         if (!function.IsMethodGroup)
         {
-            edits.AddRange(function.Sites.SelectMany(site => Await(site.Call)));
+            edits.AddRange(function.Sites.SelectMany(Await));
         }
 
         return edits;
@@ -62,18 +64,24 @@ internal static class AsyncEdits
 
     private static SourceEdit[] InRunTask(SyntaxNode handler) => handler switch
     {
-        AnonymousFunctionExpressionSyntax { Block: { } block } => SourceEdit.Around(block, $"{{ {RunTask}", "); }"),
-        MethodDeclarationSyntax { Body: { } block } => SourceEdit.Around(block, $"{{ {RunTask}", "); }"),
-        AnonymousFunctionExpressionSyntax lambda => SourceEdit.Around(lambda.Body, $" {RunTask}", ")", lambda),
-        MethodDeclarationSyntax { ExpressionBody: { } arrow } => SourceEdit.Around(arrow.Expression, $" {RunTask}", ")", arrow),
-        _ => SourceEdit.Around(handler, $"__message => {RunTask}await ", "(__message))"),
+        AnonymousFunctionExpressionSyntax { Block: { } block } => SourceEdit.Around(block, $"{{ {RunTask}", ")); }"),
+        MethodDeclarationSyntax { Body: { } block } => SourceEdit.Around(block, $"{{ {RunTask}", ")); }"),
+        AnonymousFunctionExpressionSyntax lambda => SourceEdit.Around(lambda.Body, $" {RunTask}", "))", lambda),
+        MethodDeclarationSyntax { ExpressionBody: { } arrow } => SourceEdit.Around(arrow.Expression, $" {RunTask}", "))", arrow),
+        _ => SourceEdit.Around(handler, $"__message => {RunTask}{Blocking}", "(__message))))"),
     };
 
     private static SourceEdit[] Unwrap(ExpressionSyntax call) => Wrap(call, $"{TaskType}Extensions.Unwrap(", ")");
 
-    private static SourceEdit[] Await(ExpressionSyntax call) => AwaitRules.ConditionalAccessAround(call) is { } chain
-        ? SourceEdit.Around(chain, "await (", $" ?? {TaskType}.CompletedTask)")
-        : Wrap(call, "await ", "");
+    private static SourceEdit[] Await(AwaitSite site) => site switch
+    {
+        { Kind: SiteKind.Lock } => SourceEdit.Around(
+            site.Call, $"{Blocking}{KnownWaits.Helpers}.{nameof(Waits.LockYielding)}(", "))", owner: site.Call.Parent),
+        { Kind: SiteKind.AsyncCall } => Wrap(site.Call, Returned, ")"),
+        _ when AwaitRules.ConditionalAccessAround(site.Call) is { } chain =>
+            SourceEdit.Around(chain, Blocking, $" ?? {TaskType}.CompletedTask)"),
+        _ => Wrap(site.Call, Blocking, ")"),
+    };
 
     /// <summary>Adds parentheses, except where the expression may be a statement, which cannot have them.</summary>
     private static SourceEdit[] Wrap(ExpressionSyntax call, string before, string after) =>

@@ -26,7 +26,7 @@ internal static class AwaitRules
         {
             isInFunction &= around != function;
             var isUnsafe = around is UnsafeStatementSyntax || ProgramIndex.ModifiersOf(around).Any(SyntaxKind.UnsafeKeyword);
-            if (isUnsafe || (isInFunction && around is LockStatementSyntax or CatchFilterClauseSyntax or QueryBodySyntax))
+            if (isUnsafe || (isInFunction && around is CatchFilterClauseSyntax or QueryBodySyntax))
             {
                 return false;
             }

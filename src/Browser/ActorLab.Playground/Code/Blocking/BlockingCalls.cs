@@ -9,7 +9,8 @@ namespace ActorLab.Playground;
 /// <para>
 /// <see cref="BlockingSearch"/> finds the functions that block. <see cref="KnownWaits"/> lists the library's blocking calls,
 /// <see cref="AsyncForms"/> and <see cref="ActorHandlers"/> say which functions can become async, and <see cref="AwaitRules"/> says where
-/// C# allows an await. <see cref="AsyncEdits"/> changes the text without moving a line. The result calls <see cref="Waits"/>.
+/// C# allows an await. <see cref="AsyncEdits"/> changes the text without moving a line. The result calls <see cref="Waits"/>,
+/// and goes on after each wait as the thread that has blocked: see <see cref="IThreads"/>.
 /// </para>
 /// <para>
 /// A synchronous method stays as it is and gets an async twin, so callers that cannot await still compile. A call that cannot be

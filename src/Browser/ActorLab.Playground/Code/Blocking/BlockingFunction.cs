@@ -28,11 +28,24 @@ internal enum AsyncForm
     Handler,
 }
 
+internal enum SiteKind
+{
+    /// <summary>A call that blocks.</summary>
+    Wait,
+
+    /// <summary>A <c>lock</c> statement, which blocks while another thread has the lock.</summary>
+    Lock,
+
+    /// <summary>A call of an async method that may block before it returns its task.</summary>
+    AsyncCall,
+}
+
 /// <summary>A call that becomes an await.</summary>
-/// <param name="Call">The call. It is only the member for <c>Result</c> and for a method group.</param>
+/// <param name="Call">The call. It is only the member for <c>Result</c> and for a method group, and the object of a lock.</param>
 /// <param name="Rename">The edits that make it call the async form.</param>
 /// <param name="Callee">The program's own function that it calls; null if it calls a library.</param>
-internal sealed record AwaitSite(ExpressionSyntax Call, SourceEdit[] Rename, BlockingFunction? Callee);
+/// <param name="Kind">Why it may block.</param>
+internal sealed record AwaitSite(ExpressionSyntax Call, SourceEdit[] Rename, BlockingFunction? Callee, SiteKind Kind = SiteKind.Wait);
 
 /// <summary>A member, local function, lambda or method group that may block, or the top-level statements if they may.</summary>
 internal sealed class BlockingFunction(SyntaxNode syntax)
@@ -43,6 +56,8 @@ internal sealed class BlockingFunction(SyntaxNode syntax)
 
     /// <summary>The names in it that are spelled like something that blocks.</summary>
     public List<SimpleNameSyntax> Candidates { get; } = [];
+
+    public List<LockStatementSyntax> Locks { get; } = [];
 
     public List<AwaitSite> Sites { get; } = [];
 

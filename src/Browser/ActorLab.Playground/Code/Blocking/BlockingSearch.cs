@@ -12,6 +12,7 @@ internal sealed class BlockingSearch(ProgramIndex program)
 {
     private readonly Dictionary<SyntaxNode, BlockingFunction> _functions = [];
     private readonly HashSet<string> _ownNames = [];
+    private readonly HashSet<SimpleNameSyntax> _seen = [];
 
     public List<BlockingFunction> Run()
     {
@@ -32,7 +33,8 @@ internal sealed class BlockingSearch(ProgramIndex program)
         var blocking = _functions.Values.Where(function => function.Blocks).ToList();
         foreach (var function in blocking)
         {
-            function.Sites.RemoveAll(site => site.Callee is { Blocks: false });
+            function.Sites.RemoveAll(
+                site => site.Callee is { Blocks: false } || (site.Kind == SiteKind.AsyncCall && IsAwaitedAtOnce(site.Call)));
         }
 
         return blocking;
@@ -59,38 +61,59 @@ internal sealed class BlockingSearch(ProgramIndex program)
         return member != name && name.Identifier.ValueText == "Result" ? member : null;
     }
 
-    private static string? NameOfSynchronous(SyntaxNode function) => function switch
+    private static string? NameOf(SyntaxNode function) => function switch
     {
-        _ when ProgramIndex.ModifiersOf(function).Any(SyntaxKind.AsyncKeyword) => null,
         MethodDeclarationSyntax method => method.Identifier.ValueText,
         LocalFunctionStatementSyntax local => local.Identifier.ValueText,
         _ => null,
     };
 
+    /// <summary>The caller of such a task has nothing to do before the task ends, so it need not wait for the call to return.</summary>
+    private static bool IsAwaitedAtOnce(ExpressionSyntax call) => call.Parent is AwaitExpressionSyntax
+        or MemberAccessExpressionSyntax { Name.Identifier.ValueText: "ConfigureAwait", Parent.Parent: AwaitExpressionSyntax };
+
+    /// <summary>Nobody waits for a lock unless some code blocks while it has one.</summary>
     private void FindCandidates()
     {
-        var pending = new Queue<SimpleNameSyntax>(KnownWaits.Names.SelectMany(program.UsesOf).Where(KnownWaits.HasBlockingShape));
-        var seen = new HashSet<SimpleNameSyntax>();
-        while (pending.TryDequeue(out var name))
+        Follow(KnownWaits.Names.SelectMany(program.UsesOf).Where(KnownWaits.HasBlockingShape));
+        if (_seen.Any(name => name.FirstAncestorOrSelf<LockStatementSyntax>() is not null))
         {
-            var member = ProgramIndex.Qualified(name);
-            var owner = CallOf(name) is null ? member : ProgramIndex.FunctionAround(name);
-            if (owner is null || !seen.Add(name))
+            foreach (var statement in program.Locks)
             {
-                continue;
-            }
-
-            if (!_functions.TryGetValue(owner, out var function))
-            {
-                _functions[owner] = function = new BlockingFunction(owner);
-            }
-
-            function.Candidates.Add(name);
-            if (NameOfSynchronous(owner) is { } ownName && _ownNames.Add(ownName))
-            {
-                program.UsesOf(ownName).ForEach(pending.Enqueue);
+                if (ProgramIndex.FunctionAround(statement) is { } owner)
+                {
+                    FunctionOf(owner).Locks.Add(statement);
+                    Follow(NewUsesOf(owner));
+                }
             }
         }
+    }
+
+    private void Follow(IEnumerable<SimpleNameSyntax> names)
+    {
+        var pending = new Queue<SimpleNameSyntax>(names);
+        while (pending.TryDequeue(out var name))
+        {
+            var owner = CallOf(name) is null ? ProgramIndex.Qualified(name) : ProgramIndex.FunctionAround(name);
+            if (owner is not null && _seen.Add(name))
+            {
+                FunctionOf(owner).Candidates.Add(name);
+                NewUsesOf(owner).ForEach(pending.Enqueue);
+            }
+        }
+    }
+
+    private List<SimpleNameSyntax> NewUsesOf(SyntaxNode function) =>
+        NameOf(function) is { } name && _ownNames.Add(name) ? program.UsesOf(name) : [];
+
+    private BlockingFunction FunctionOf(SyntaxNode syntax)
+    {
+        if (!_functions.TryGetValue(syntax, out var function))
+        {
+            _functions[syntax] = function = new BlockingFunction(syntax);
+        }
+
+        return function;
     }
 
     private void Visit(BlockingFunction function, AsyncForm form)
@@ -107,6 +130,11 @@ internal sealed class BlockingSearch(ProgramIndex program)
             function.Symbol = (IMethodSymbol?)program.ModelOf(function.Syntax).GetDeclaredSymbol(function.Syntax);
         }
 
+        function.Sites.AddRange(
+            from statement in function.Locks
+            where AwaitRules.SyntaxAllows(statement.Expression, function.Syntax)
+                && AwaitRules.TypesAllow(program, statement.Expression, function.Syntax)
+            select new AwaitSite(statement.Expression, [SourceEdit.Replace(statement.LockKeyword, "using")], null, SiteKind.Lock));
         foreach (var name in function.Candidates)
         {
             if (SiteAt(name, function) is { } site)
@@ -153,6 +181,12 @@ internal sealed class BlockingSearch(ProgramIndex program)
             Visit(callee, form == AsyncForm.None && AsyncForms.CanHaveTwin(program, declaration) ? AsyncForm.Twin : form);
         }
 
-        return callee.Form is AsyncForm.Twin or AsyncForm.EntryPoint ? new AwaitSite(call, rename, callee) : null;
+        return callee.Form switch
+        {
+            AsyncForm.Twin or AsyncForm.EntryPoint => new AwaitSite(call, rename, callee),
+            AsyncForm.InPlace when !function.IsMethodGroup && symbol is IMethodSymbol { ReturnsVoid: false }
+                && AwaitRules.ConditionalAccessAround(call) is null => new AwaitSite(call, [], callee, SiteKind.AsyncCall),
+            _ => null,
+        };
     }
 }

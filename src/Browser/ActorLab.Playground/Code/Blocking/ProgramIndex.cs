@@ -31,6 +31,8 @@ internal sealed class ProgramIndex
 
     public CSharpCompilation Compilation { get; }
 
+    public List<LockStatementSyntax> Locks { get; } = [];
+
     /// <summary>The nearest lambda, local function or member around a node. The file's root stands for top-level statements.</summary>
     public static SyntaxNode? FunctionAround(SyntaxNode node)
     {
@@ -123,6 +125,9 @@ internal sealed class ProgramIndex
                 }
 
                 uses.Add(name);
+                break;
+            case LockStatementSyntax statement:
+                Locks.Add(statement);
                 break;
             case YieldStatementSyntax or AwaitExpressionSyntax:
                 _neverAsync.Add(FunctionAround(node));

@@ -15,7 +15,7 @@ public static partial class Waits
 
     public static async Task<string?> ReadLineYielding()
     {
-        if (await TypedCharacters() is not { } typed)
+        if (await TypedCharacters().ConfigureAwait(false) is not { } typed)
         {
             return null;
         }
@@ -33,13 +33,14 @@ public static partial class Waits
     public static ValueTask<string?> ReadLineYielding(CancellationToken cancellationToken) =>
         cancellationToken.IsCancellationRequested ? ValueTask.FromCanceled<string?>(cancellationToken) : new(ReadLineYielding());
 
-    public static async Task<int> ReadYielding() => await TypedCharacters() is { } typed ? typed.Dequeue() : -1;
+    public static async Task<int> ReadYielding() => await TypedCharacters().ConfigureAwait(false) is { } typed ? typed.Dequeue() : -1;
 
     /// <summary>Gives the next typed character. Only an empty line is Enter, because every line ends with that key.</summary>
     public static async Task<ConsoleKeyInfo> ReadKeyYielding(bool intercept = false)
     {
         _ = intercept; // The page has already shown the line.
-        var typed = await TypedCharacters() ?? throw new InvalidOperationException("Cannot read a key, because the input has ended.");
+        var typed = await TypedCharacters().ConfigureAwait(false)
+            ?? throw new InvalidOperationException("Cannot read a key, because the input has ended.");
         var character = typed.Dequeue();
         if (character == '\n')
         {
@@ -60,7 +61,7 @@ public static partial class Waits
     private static async Task<Queue<char>?> TypedCharacters()
     {
         var typed = Unread.GetOrCreateValue(RunningProcess());
-        if (typed.Count == 0 && await NextLine() is { } line)
+        if (typed.Count == 0 && await NextLine().ConfigureAwait(false) is { } line)
         {
             foreach (var character in $"{line}\n")
             {

@@ -16,7 +16,7 @@ public static partial class Waits
 
     public static async Task<bool> WaitYielding(
         this ManualResetEventSlim signal, int millisecondsTimeout, CancellationToken cancellationToken = default) => CanYield
-        ? await Poll(() => signal.IsSet, millisecondsTimeout, cancellationToken)
+        ? await Poll(() => signal.IsSet, millisecondsTimeout, cancellationToken).ConfigureAwait(false)
         : signal.Wait(millisecondsTimeout, cancellationToken);
 
     public static Task WaitYielding(this CountdownEvent countdown, CancellationToken cancellationToken = default) =>
@@ -27,7 +27,7 @@ public static partial class Waits
 
     public static async Task<bool> WaitYielding(
         this CountdownEvent countdown, int millisecondsTimeout, CancellationToken cancellationToken = default) => CanYield
-        ? await Poll(() => countdown.IsSet, millisecondsTimeout, cancellationToken)
+        ? await Poll(() => countdown.IsSet, millisecondsTimeout, cancellationToken).ConfigureAwait(false)
         : countdown.Wait(millisecondsTimeout, cancellationToken);
 
     public static Task WaitYielding(this SemaphoreSlim semaphore, CancellationToken cancellationToken = default) =>
@@ -38,7 +38,7 @@ public static partial class Waits
 
     public static async Task<bool> WaitYielding(
         this SemaphoreSlim semaphore, int millisecondsTimeout, CancellationToken cancellationToken = default) => CanYield
-        ? await Enter(semaphore, millisecondsTimeout, cancellationToken)
+        ? await Enter(semaphore, millisecondsTimeout, cancellationToken).ConfigureAwait(false)
         : semaphore.Wait(millisecondsTimeout, cancellationToken);
 
     public static Task<bool> WaitOneYielding(this WaitHandle handle, TimeSpan timeout) => handle.WaitOneYielding(MillisOf(timeout));
@@ -47,7 +47,7 @@ public static partial class Waits
     {
         if (CanYield)
         {
-            return await Poll(() => handle.WaitOne(0), millisecondsTimeout, CancellationToken.None);
+            return await Poll(() => handle.WaitOne(0), millisecondsTimeout, CancellationToken.None).ConfigureAwait(false);
         }
 
         // The event loop diverts only the overload without a timeout.
@@ -59,14 +59,14 @@ public static partial class Waits
     public static Task<bool> SpinUntilYielding(Func<bool> condition, TimeSpan timeout) => SpinUntilYielding(condition, MillisOf(timeout));
 
     public static async Task<bool> SpinUntilYielding(Func<bool> condition, int millisecondsTimeout) => CanYield
-        ? await Poll(condition, millisecondsTimeout, CancellationToken.None)
+        ? await Poll(condition, millisecondsTimeout, CancellationToken.None).ConfigureAwait(false)
         : SpinWait.SpinUntil(condition, millisecondsTimeout);
 
     public static async Task<T> TakeYielding<T>(this BlockingCollection<T> items, CancellationToken cancellationToken = default)
     {
         while (CanYield && !items.IsCompleted)
         {
-            await Poll(() => items.Count > 0 || items.IsCompleted, Timeout.Infinite, cancellationToken);
+            await Poll(() => items.Count > 0 || items.IsCompleted, Timeout.Infinite, cancellationToken).ConfigureAwait(false);
             if (items.TryTake(out var item))
             {
                 return item;
@@ -102,7 +102,7 @@ public static partial class Waits
                 return false;
             }
 
-            await Task.Delay((int)Math.Min(pause, left), CancellationToken.None);
+            await Task.Delay((int)Math.Min(pause, left), CancellationToken.None).ConfigureAwait(false);
         }
     }
 }

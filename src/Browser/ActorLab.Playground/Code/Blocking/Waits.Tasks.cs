@@ -12,11 +12,12 @@ public static partial class Waits
         task.WaitYielding(MillisOf(timeout), cancellationToken);
 
     public static async Task<bool> WaitYielding(this Task task, int millisecondsTimeout, CancellationToken cancellationToken = default) =>
-        !await TimesOut(task, millisecondsTimeout, cancellationToken) && task.Wait(millisecondsTimeout, cancellationToken);
+        !await TimesOut(task, millisecondsTimeout, cancellationToken).ConfigureAwait(false)
+        && task.Wait(millisecondsTimeout, cancellationToken);
 
     public static async Task<T> ResultYielding<T>(this Task<T> task)
     {
-        await TimesOut(task, Timeout.Infinite, CancellationToken.None);
+        await TimesOut(task, Timeout.Infinite, CancellationToken.None).ConfigureAwait(false);
         return task.Result;
     }
 
@@ -32,7 +33,7 @@ public static partial class Waits
     public static Task<bool> WaitAllYielding(Task[] tasks, TimeSpan timeout) => WaitAllYielding(tasks, MillisOf(timeout));
 
     public static async Task<bool> WaitAllYielding(Task[] tasks, int millisecondsTimeout, CancellationToken cancellationToken = default) =>
-        !await TimesOut(Task.WhenAll(tasks), millisecondsTimeout, cancellationToken)
+        !await TimesOut(Task.WhenAll(tasks), millisecondsTimeout, cancellationToken).ConfigureAwait(false)
         && Task.WaitAll(tasks, millisecondsTimeout, cancellationToken);
 
     public static Task<int> WaitAnyYielding(params Task[] tasks) => WaitAnyYielding(tasks, Timeout.Infinite);
@@ -43,55 +44,55 @@ public static partial class Waits
     public static Task<int> WaitAnyYielding(Task[] tasks, TimeSpan timeout) => WaitAnyYielding(tasks, MillisOf(timeout));
 
     public static async Task<int> WaitAnyYielding(Task[] tasks, int millisecondsTimeout, CancellationToken cancellationToken = default) =>
-        tasks is not [] && await TimesOut(Task.WhenAny(tasks), millisecondsTimeout, cancellationToken)
+        tasks is not [] && await TimesOut(Task.WhenAny(tasks), millisecondsTimeout, cancellationToken).ConfigureAwait(false)
             ? -1
             : Task.WaitAny(tasks, millisecondsTimeout, cancellationToken);
 
     public static async Task GetResultYielding(this TaskAwaiter awaiter)
     {
-        await Completion(awaiter, awaiter.IsCompleted);
+        await Completion(awaiter, awaiter.IsCompleted).ConfigureAwait(false);
         awaiter.GetResult();
     }
 
     public static async Task<T> GetResultYielding<T>(this TaskAwaiter<T> awaiter)
     {
-        await Completion(awaiter, awaiter.IsCompleted);
+        await Completion(awaiter, awaiter.IsCompleted).ConfigureAwait(false);
         return awaiter.GetResult();
     }
 
     public static async Task GetResultYielding(this ValueTaskAwaiter awaiter)
     {
-        await Completion(awaiter, awaiter.IsCompleted);
+        await Completion(awaiter, awaiter.IsCompleted).ConfigureAwait(false);
         awaiter.GetResult();
     }
 
     public static async Task<T> GetResultYielding<T>(this ValueTaskAwaiter<T> awaiter)
     {
-        await Completion(awaiter, awaiter.IsCompleted);
+        await Completion(awaiter, awaiter.IsCompleted).ConfigureAwait(false);
         return awaiter.GetResult();
     }
 
     public static async Task GetResultYielding(this ConfiguredTaskAwaitable.ConfiguredTaskAwaiter awaiter)
     {
-        await Completion(awaiter, awaiter.IsCompleted);
+        await Completion(awaiter, awaiter.IsCompleted).ConfigureAwait(false);
         awaiter.GetResult();
     }
 
     public static async Task<T> GetResultYielding<T>(this ConfiguredTaskAwaitable<T>.ConfiguredTaskAwaiter awaiter)
     {
-        await Completion(awaiter, awaiter.IsCompleted);
+        await Completion(awaiter, awaiter.IsCompleted).ConfigureAwait(false);
         return awaiter.GetResult();
     }
 
     public static async Task GetResultYielding(this ConfiguredValueTaskAwaitable.ConfiguredValueTaskAwaiter awaiter)
     {
-        await Completion(awaiter, awaiter.IsCompleted);
+        await Completion(awaiter, awaiter.IsCompleted).ConfigureAwait(false);
         awaiter.GetResult();
     }
 
     public static async Task<T> GetResultYielding<T>(this ConfiguredValueTaskAwaitable<T>.ConfiguredValueTaskAwaiter awaiter)
     {
-        await Completion(awaiter, awaiter.IsCompleted);
+        await Completion(awaiter, awaiter.IsCompleted).ConfigureAwait(false);
         return awaiter.GetResult();
     }
 
@@ -103,7 +104,7 @@ public static partial class Waits
         }
 
         var completion = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        awaiter.OnCompleted(completion.SetResult);
+        _ = Task.Run(() => awaiter.OnCompleted(completion.SetResult)); // Here it would capture the blocked actor's scheduler.
         return completion.Task;
     }
 
@@ -119,7 +120,8 @@ public static partial class Waits
 
         // The continuation is queued. Otherwise the program would go on inside the actor that completes the task.
         await task.WaitAsync(TimeSpan.FromMilliseconds(millis), cancellationToken)
-            .ContinueWith(ended => ended.Exception, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
+            .ContinueWith(ended => ended.Exception, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default)
+            .ConfigureAwait(false);
 
         // A wait of no time has yielded too, so that a loop of them can end. Its answer is about the moment of its call.
         if (task.IsCompleted && millis != 0)

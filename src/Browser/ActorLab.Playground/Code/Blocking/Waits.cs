@@ -2,27 +2,21 @@ namespace ActorLab.Playground;
 
 /// <summary>
 /// What a program awaits in place of its blocking calls: see <see cref="BlockingCalls"/>. Each method has the parameters, the result and
-/// the exceptions of the call that it is named after.
+/// the exceptions of the call that it is named after. None goes on in its caller's scheduler, which may be that of a blocked actor.
 /// </summary>
 public static partial class Waits
 {
     /// <summary>Ends the name of the async copy of a method that blocks.</summary>
     public const string TwinSuffix = "__Async";
 
-    /// <summary>
-    /// Says whether an actor's code is running outside <c>RunTask</c>. The engine sets it, because this assembly does not see Akka.
-    /// An async method that such code calls would lose the actor's context at an await, so it makes the original call, and blocks.
-    /// </summary>
-    public static Func<bool> IsInPlainHandler { get; set; } = () => false;
-
-    private static bool CanYield => !IsInPlainHandler();
+    private static bool CanYield => Threads.CanYield;
 
     public static async Task SleepYielding(int millisecondsTimeout)
     {
         if (CanYield && millisecondsTimeout >= Timeout.Infinite)
         {
             // Virtual time must pass, or a loop that waits for a timer with Sleep(0) would never end.
-            await Task.Delay(millisecondsTimeout == 0 ? 1 : millisecondsTimeout);
+            await Task.Delay(millisecondsTimeout == 0 ? 1 : millisecondsTimeout).ConfigureAwait(false);
         }
         else
         {
@@ -35,7 +29,7 @@ public static partial class Waits
     /// <summary>Ends a call of <c>ReceiveAsync</c> on Akka's inbox as <c>Receive</c> would end.</summary>
     public static async Task<object> ReceivedYielding(this Task<object> message)
     {
-        await TimesOut(message, Timeout.Infinite, CancellationToken.None);
+        await TimesOut(message, Timeout.Infinite, CancellationToken.None).ConfigureAwait(false);
         return message.Exception?.InnerException is TimeoutException timeout ? throw timeout : message.Result;
     }
 

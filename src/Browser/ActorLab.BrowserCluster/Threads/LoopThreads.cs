@@ -1,0 +1,29 @@
+using ActorLab.Playground;
+using Akka.Actor.Internal;
+using Akka.Dispatch;
+using static ActorLab.Seeded.DotNetInternals.OfBrowser;
+
+namespace ActorLab.BrowserCluster;
+
+/// <summary>Gives a program's converted calls the event loop's <see cref="VirtualThread"/>.</summary>
+public sealed class LoopThreads : IThreads
+{
+    /// <summary>The state of each task that runs a plain handler.</summary>
+    private static readonly object HandlerMark = new();
+
+    public bool CanYield => InternalCurrentActorCellKeeper.Current is null || TaskScheduler.Current is ActorTaskScheduler
+        || CurrentTask(null)?.AsyncState == HandlerMark;
+
+    public bool HasBlockedCall => EventLoop.Current.Thread.Outermost is not null;
+
+    public void Block(Task awaited, Action continuation) => EventLoop.Current.Thread.Block(awaited, continuation);
+
+    public Task RunHandler(Func<Task> handler)
+    {
+        var start = new Task<Task>(_ => handler(), HandlerMark);
+        start.RunSynchronously(TaskScheduler.Default);
+        return start.Result;
+    }
+
+    public Task<IDisposable> Lock(object gate) => OwnLocks.Take(gate, CanYield);
+}

@@ -1,0 +1,60 @@
+using ActorLab.BrowserCluster;
+using ActorLab.BrowserPrograms;
+using ActorLab.Core;
+using ActorLab.Playground;
+
+namespace ActorLab.Tests.Playground.Parity;
+
+/// <param name="Printed">The lines of the program's console.</param>
+/// <param name="Shown">All that the page has: the log, the answers to commands, the explanation, the verdicts and the ending.</param>
+internal sealed record TabOutcome(string[] Printed, string Shown);
+
+/// <summary>A program on the tab's engine, until it ends or the time is up.</summary>
+/// <param name="Code">As the tab's compiler has made it.</param>
+/// <param name="Seconds">Of virtual time.</param>
+/// <param name="Lines">What the reader types into the console.</param>
+internal sealed record TabRun(string Code, int Seconds, TypedLine[] Lines)
+{
+    private static readonly ProgramCompiler Compiler = new(new CompilerInputs(BuiltSite.Inputs.Read), BuiltSite.Inputs.Read);
+
+    public static TabRun Of(Dictionary<string, string> files, int seconds, params TypedLine[] lines)
+    {
+        lock (Compiler)
+        {
+            var (code, mistakes) = Compiler.Compile(files);
+            Assert.True(code is not null && mistakes.TrueForAll(mistake => mistake.IsWarning), string.Join('\n', mistakes));
+            return new TabRun(code.ToText(), seconds, lines);
+        }
+    }
+
+    /// <summary>Only for the <see cref="PageProcess"/>.</summary>
+    public TabOutcome Play()
+    {
+        var run = new BrowserCluster.ClusterRun(new ClusterSetup(1, 3, 30, 4, null), new ProgramApplication(Compiled.Parse(Code)), _ => { });
+        var answers = new List<Func<IEnumerable<Output>>>();
+        var waiting = new Queue<TypedLine>(Lines);
+        while (run.Now.Time < Seconds * 1e6 && run.Now.Ending is null)
+        {
+            if (waiting.TryPeek(out var typed) && typed.At * 1e6 <= run.Now.Time)
+            {
+                var reply = run.Obey(waiting.Dequeue().Line);
+                answers.Add(() => reply.Outputs);
+            }
+            else
+            {
+                run.Next();
+            }
+        }
+
+        var log = run.Cluster.Log!;
+        string?[] shown =
+        [
+            .. log.All.Select(line => $"{line.Node}: {line.Text}"),
+            .. answers.SelectMany(outputs => outputs()).Select(ClusterScript.TextOf),
+            .. run.Now.Akka.Explanation.Select(sentence => sentence.Text),
+            .. run.Now.Verdicts.Select(verdict => $"{verdict.Name}: {verdict.Verdict}"),
+            run.Now.Ending,
+        ];
+        return new([.. log.Printed.Where(line => line.Kind == PrintedAs.Console).Select(line => line.Text)], string.Join('\n', shown));
+    }
+}
