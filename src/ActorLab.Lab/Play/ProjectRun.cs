@@ -125,9 +125,9 @@ internal sealed class ProjectRun : PlayedRun
     public List<(string Program, HandRequest Request)> SentRequests() =>
     [
         .. from line in Now.Path().Select(moment => moment.Command).OfType<string>()
-           where Playground.Commands.WordsOf(line) is [PlayedCommands.Request, HandRequest.Http, ..]
+           where Playground.Commands.WordsOf(line) is [RequestCommands.Name, HandRequest.Http, ..]
            let given = Commands.ArgumentsOf(line)
-           select (Application.ProgramOf(given.NodeOrNull("node") ?? "n1").Path, PlayedCommands.RequestIn(given)),
+           select (Application.ProgramOf(given.NodeOrNull("node") ?? "n1").Path, RequestCommands.RequestIn(given)),
     ];
 
     protected override IPlayedNodes StartNodes() => new PlayedNodes(_worker, Application, Job);

@@ -15,7 +15,8 @@ internal sealed class Inputs
         var libraries = Directory.GetFiles(Browser("lib/net11.0"), "*.dll")
             .Where(path => !Path.GetFileName(path).StartsWith("Microsoft.VisualBasic", StringComparison.Ordinal));
         Framework = [Path.Combine(Native, "System.Private.CoreLib.dll"), .. libraries.Order()];
-        foreach (var path in Framework.Concat(_values["library"]))
+        WebFolder = Path.Combine(_values["web"].First(), "runtimes", "linux-x64", "lib", "net11.0");
+        foreach (var path in Framework.Concat(_values["library"]).Concat(Directory.GetFiles(WebFolder, "*.dll")))
         {
             _assemblies.TryAdd(Path.GetFileNameWithoutExtension(path), path);
         }
@@ -31,6 +32,9 @@ internal sealed class Inputs
 
     /// <summary>Its assemblies, without Visual Basic's, to which no code in a page can refer.</summary>
     public string[] Framework { get; }
+
+    /// <summary>Has the assemblies of ASP.NET Core, with machine code.</summary>
+    public string WebFolder { get; }
 
     /// <summary>The package with the editor.</summary>
     public string Editor => _values["editor"].First();

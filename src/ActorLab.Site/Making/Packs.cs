@@ -16,6 +16,7 @@ namespace ActorLab.Site;
 /// files it takes <c>whole</c> instead, and it adds the others when the engine misses one of their assemblies.
 /// A reader's program is compiled against <c>exhibits</c> and <c>akka-modules</c>, and runs with <c>akka-host</c> too, whose hooked
 /// assemblies replace those of the others. <c>akka</c> is all of that in one pack, trimmed to what the precompiled bank uses.
+/// <c>extras</c> and <c>web</c> are added for a program that names one of their libraries.
 /// Size does not matter on loopback, so only a published site is trimmed and compressed.
 /// </remarks>
 internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
@@ -52,7 +53,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 
     /// <summary>The assemblies of other people's packages.</summary>
     public static IEnumerable<string> Libraries => Engine.Concat(Signatures).Concat(Exhibits).Concat(CommandLine).Concat(Compiler)
-        .Union([.. Modules, .. AkkaPack.Host, .. ProgramLibraries.Extras])
+        .Union([.. Modules, .. AkkaPack.Host, .. ProgramLibraries.Extras, .. WebPack.Roots])
         .Where(name => !name.StartsWith("ActorLab.", StringComparison.Ordinal));
 
     /// <summary>Adds the packs to the site, and returns their list for the page.</summary>
@@ -63,6 +64,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
         var signatures = FilesOf(Signatures);
         List<SiteFile> runtime = [.. Runtime.Select(name => new SiteFile(name, File.ReadAllBytes(Path.Combine(inputs.Native, name))))];
         List<SiteFile> forPrograms = [.. whole, .. signatures, .. FilesOf([.. Exhibits, .. Modules, .. AkkaPack.Host])];
+        var web = WebPack.FilesBeside(inputs, forPrograms);
         var hooked = new Lazy<List<SiteFile>>(() => [.. AkkaPack.WithHooks(forPrograms), .. AkkaPack.CompileBank(inputs)]);
         (string Name, List<SiteFile> Files)[] packs =
         [
@@ -79,7 +81,10 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 
         list["akka"] = Add("akka", forPrograms.FindAll(AkkaPack.MayServeBank), () => hooked.Value.FindAll(AkkaPack.MayServeBank));
         list["akka-host"] = Add("akka-host", forPrograms, () => hooked.Value.FindAll(
-            file => !forPrograms.Contains(file) || AkkaPack.Host.Contains(Path.GetFileNameWithoutExtension(file.Name))));
+            file => file.Name != WebPack.Client
+                && (!forPrograms.Contains(file) || AkkaPack.Host.Contains(Path.GetFileNameWithoutExtension(file.Name)))));
+        list["web"] = Add("web", web, alsoFrom: forPrograms, make: () =>
+            [.. web.Select(file => WebPack.WithoutMachineCode(inputs, file)), hooked.Value.Single(file => file.Name == WebPack.Client)]);
         return list;
 
         List<SiteFile> FilesOf(IEnumerable<string> names) =>
@@ -87,9 +92,9 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
     }
 
     /// <summary>The name of its file has a hash of what it is made from, so that no cache mixes two versions.</summary>
-    private JsonObject Add(string name, List<SiteFile> files, Func<List<SiteFile>> make)
+    private JsonObject Add(string name, List<SiteFile> files, Func<List<SiteFile>> make, List<SiteFile>? alsoFrom = null)
     {
-        var hash = Convert.ToHexStringLower(SHA256.HashData(Join(files)))[..12];
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Join([.. files, .. alsoFrom ?? []])))[..12];
         var path = $"engine/{name}.{hash}.pack";
         if (isPublished)
         {

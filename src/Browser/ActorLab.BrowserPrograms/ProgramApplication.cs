@@ -60,6 +60,11 @@ public class ProgramApplication : IPageApplication
     {
         ProgramRun Run() => (ProgramRun)reach().Application;
         List<Palette> palettes = [.. ofCluster, new ProgramCommands(Run).Palette];
+        if (_program.IsWeb)
+        {
+            palettes.Add(new RequestCommands(() => Run().Web!).ToRoutes);
+        }
+
         if (ProgramFor(setup).Manifest is not { } manifest)
         {
             return palettes;

@@ -52,6 +52,7 @@ internal sealed class ProgramRun : IApplicationRun
             Tuning = Lesson.Tuning;
         }
 
+        Web = program.IsWeb ? new TabWeb(cluster, _processes) : null;
         Clients = program.Manifest is null ? null : new DescribedClients(cluster, program, Users, ProcessOf, () => _crash);
     }
 
@@ -61,6 +62,9 @@ internal sealed class ProgramRun : IApplicationRun
 
     /// <summary>Null without a description.</summary>
     public DescribedClients? Clients { get; }
+
+    /// <summary>Null unless the program is a web application.</summary>
+    public TabWeb? Web { get; }
 
     public OwnLog Log { get; }
 
@@ -126,7 +130,11 @@ internal sealed class ProgramRun : IApplicationRun
             Explanation = canJoin && !_hasJoined ? [new(AkkaTopic.Calm, [], NoSeeds)]
                 : frame.Explanation.Length > 0 ? frame.Explanation
                 : [new(AkkaTopic.Calm, [], Explain(living, reading))],
-            Program = new ProgramFrame([.. _settings.Replaced], reading, Clients?.Phase ?? ClientsPhase.None) { CanJoin = canJoin },
+            Program = new ProgramFrame([.. _settings.Replaced], reading, Clients?.Phase ?? ClientsPhase.None)
+            {
+                CanJoin = canJoin,
+                Forms = Web?.Forms,
+            },
         };
     }
 

@@ -13,7 +13,7 @@ internal sealed class ActorGenerator(int seed)
     private static readonly string[] PlainSteps =
     [
         "Thread.Sleep(5);", "Task.Delay(5).Wait();", "Pause();", "_ = Load().Result;", "lock (Gate) { Thread.Sleep(2); }",
-        "Context.Stop(Self);", "Task.Run(() => system.Stop(self)).Wait();", "Stash.UnstashAll();",
+        "Context.Stop(Self);", "Task.Run(() => ((IInternalActorRef)self).Stop()).Wait();", "Stash.UnstashAll();",
         "if (Seen.Add(m)) { Stash.Stash(); return; }", "if (Seen.Add(-m)) { throw new FormatException(); }",
         "Say(TaskScheduler.Current.GetType().Name);", "Say(Sender.Path.Name);",
         "Say(Try(() => Task.Delay(1).ContinueWith(_ => Sender, TaskScheduler.Default).Result));",
@@ -54,7 +54,6 @@ internal sealed class ActorGenerator(int seed)
                 public static readonly HashSet<int> Seen = [];
                 public static readonly object Gate = new();
                 public static TaskCompletionSource Filled;
-                protected readonly ActorSystem system = Context.System;
                 protected readonly IActorRef self = Context.Self;
                 public IStash Stash { get; set; }
                 protected override void PreStart() => Filled.Task.Wait();

@@ -4,21 +4,23 @@ using Akka.Actor;
 namespace ActorLab.Agent;
 
 /// <summary>Lists what a person can send to one process, and sends it.</summary>
-internal static class HandRequests
+public static class HandRequests
 {
     private const int MaxForms = 300, MaxAnswer = 2_000;
 
     private static readonly JsonSerializerOptions Options = new(AgentJson.Options) { IncludeFields = true };
 
-    public static List<RequestForm> FormsOf(AppNode node, IServiceProvider? services, GuessOrder order)
-    {
-        var routes =
-            from route in services is null ? [] : RouteGuesses.Of(services)
-            let guess = route.Guess
-            where guess.Method is not null
-            select new RequestForm(guess.Name, node.Name, IsRoute: true, $"/{MadeUp.Fill(guess.Path, 1)}", guess.Method!, guess.Shape);
-        return [.. routes.Concat(node.HasSystem ? MessagesOf(node, order) : []).DistinctBy(form => form.Name).Take(MaxForms)];
-    }
+    public static List<RequestForm> FormsOf(AppNode node, IServiceProvider? services, GuessOrder order) =>
+    [
+        .. (services is null ? [] : RoutesOf(node.Name, services)).Concat(node.HasSystem ? MessagesOf(node, order) : [])
+            .DistinctBy(form => form.Name).Take(MaxForms),
+    ];
+
+    public static IEnumerable<RequestForm> RoutesOf(string node, IServiceProvider services) =>
+        from route in RouteGuesses.Of(services).Take(MaxForms)
+        let guess = route.Guess
+        where guess.Method is not null
+        select new RequestForm(guess.Name, node, IsRoute: true, $"/{MadeUp.Fill(guess.Path, 1)}", guess.Method!, guess.Shape);
 
     /// <returns>The answer, in words.</returns>
     /// <exception cref="OperationRefusedException">The request makes no sense, so nothing was sent.</exception>

@@ -21,7 +21,7 @@ public static class ProgramHooks
     public static Type[] Owners =>
     [
         typeof(LoopHooks), typeof(ProgramHooks), typeof(ProcessHooks), typeof(ConsoleHooks), typeof(HostHooks), typeof(TypeHooks),
-        typeof(StoreHooks), typeof(MessageHooks), typeof(BlockedActor), typeof(OneThreadHooks),
+        typeof(StoreHooks), typeof(MessageHooks), typeof(BlockedActor), typeof(WebHooks), typeof(OneThreadHooks),
     ];
 
     [Hook("Akka.Actor.ActorSystem", Create, "Akka", IsBefore = true)]

@@ -22,6 +22,7 @@ internal sealed record LoadedProgram
         NeedsOwnAddresses = calls.Exists(
             call => call is ("Cluster", "Join" or "JoinAsync" or "JoinSeedNodes" or "JoinSeedNodesAsync") or ("ClusterClient", _));
         DiscoversSeeds = calls.Exists(call => call.Member is "BootstrapFromDocker" or "WithClusterBootstrap");
+        IsWeb = Uses(ProgramLibraries.AspNet);
         UsesImmutableHashes = code.Assemblies.Any(NamesImmutableHashes);
     }
 
@@ -81,6 +82,9 @@ internal sealed record LoadedProgram
 
     /// <summary>Whether it asks its deployment for seed nodes, through a package that the tab replaces.</summary>
     public bool DiscoversSeeds { get; }
+
+    /// <summary>Only such a program has the libraries of ASP.NET Core, and an <c>HttpClient</c> that reaches its nodes.</summary>
+    public bool IsWeb { get; }
 
     /// <summary>Only such a program gets each process's own order of immutable sets, because that slows down Akka's sets too.</summary>
     public bool UsesImmutableHashes { get; }

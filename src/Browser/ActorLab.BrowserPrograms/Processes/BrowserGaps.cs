@@ -33,7 +33,8 @@ internal static class BrowserGaps
         CryptographicException => error.Message.Contains("is not a known hash algorithm", StringComparison.Ordinal),
         FileNotFoundException => error.Message.StartsWith("Could not load file or assembly", StringComparison.Ordinal),
 
-        // These are named, so that a program without them does not load their libraries.
-        _ => error.GetType().FullName is "System.Net.Http.HttpRequestException" or "System.Net.Sockets.SocketException",
+        // These are named, so that a program without them does not load their libraries. A web application's requests are real.
+        _ => error.GetType().FullName is "System.Net.Sockets.SocketException"
+            || (error.GetType().FullName is "System.Net.Http.HttpRequestException" && LoadedProgram.Current is { IsWeb: false }),
     };
 }

@@ -82,6 +82,8 @@ internal sealed class ProgramProcess
 
     public OwnLog Log => _log;
 
+    public TabWeb? Web => ((ProgramRun)_cluster.Application).Web;
+
     /// <summary>Its actor systems, each with the node that shows it.</summary>
     public List<(RunningNode Node, ExtendedActorSystem System)> Systems { get; } = [];
 

@@ -25,6 +25,22 @@ internal sealed class TabAgent(RunningNode node, NodeStart start, LoadedProgram 
         where set.Alarm.Purpose is not null
         select new SetTimer(set.Alarm.Purpose!, set.DueIn, set.Alarm.Repeats);
 
+    /// <summary>Null until the program's web server has started.</summary>
+    public TabServer? Server { get; set; }
+
+    public override void Configure(object services)
+    {
+        if (program.IsWeb)
+        {
+            TabServer.ReplaceKestrel(services, program.DeployedWith(start.Program));
+        }
+    }
+
+    public override HttpClient NewHttpClient() => new(new HttpClientHandler { AllowAutoRedirect = false })
+    {
+        BaseAddress = Server?.Addresses[0] ?? throw new OperationRefusedException("This node has no web server."),
+    };
+
     public override ClusterApp LoadDescription() => program.CreateDescription();
 
     public override string NameOf(Address address) => node.Process.Network.NameOf(address);
@@ -33,6 +49,10 @@ internal sealed class TabAgent(RunningNode node, NodeStart start, LoadedProgram 
     {
         base.OnHostBuilt(services, isStarted);
         node.Stop = ((IHostApplicationLifetime)services.GetService(typeof(IHostApplicationLifetime))!).StopApplication;
+        if (program.IsWeb)
+        {
+            TabServer.Follow(services, this);
+        }
     }
 
     private static AgentConfig ConfigOf(string name, NodeStart start, LoadedProgram program) => new()

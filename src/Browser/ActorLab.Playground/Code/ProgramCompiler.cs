@@ -131,7 +131,7 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
 
     /// <summary>Nearly every project imports <c>System.Net.Http</c>, and few need its library to be opened.</summary>
     private static IEnumerable<string> UsingsOf(ProgramProject project, Dictionary<string, string> files) => project.Usings
-        .Where(name => name is not ("System.Net.Http" or "System.Net.Http.Json")
+        .Union(WebUsings.Of(project, files)).Where(name => name is not ("System.Net.Http" or "System.Net.Http.Json")
             || project.Sources.Any(path => files[path].Contains("Http", StringComparison.Ordinal)));
 
     private List<(ProgramProject Project, CSharpCompilation Compilation)> CompilationsOf(
@@ -148,7 +148,7 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
         // All projects get the same libraries, so that the compiler reads each of those only once.
         var source = string.Join(
             '\n', projects.SelectMany(project => project.Sources.Select(path => files[path]).Concat(UsingsOf(project, files))));
-        var libraries = (hasAllLibraries ? ProgramLibraries.All : ProgramLibraries.NamedIn(source))
+        var libraries = (hasAllLibraries ? ProgramLibraries.AllFor(source) : ProgramLibraries.NamedIn(source))
             .Concat(_rareLibraries).Concat(ProgramLibraries.ExtrasIn(source)).Append(typeof(Waits).Assembly.GetName().Name!)
             .Select(name => inputs.ReferenceTo(name)).ToList();
         var result = new List<(ProgramProject Project, CSharpCompilation Compilation)>();

@@ -3,6 +3,8 @@ namespace ActorLab.Playground;
 /// <summary>The libraries that an Akka.NET program can use in the tab.</summary>
 public static class ProgramLibraries
 {
+    public const string AspNet = "Microsoft.AspNetCore";
+
     private const string Extensions = "Microsoft.Extensions.";
 
     private static readonly string[] OfHosts =
@@ -95,6 +97,33 @@ public static class ProgramLibraries
         (["InteropServices"], ["System.Runtime.InteropServices"]),
     ];
 
+    /// <summary>Like <see cref="Packages"/>, for a source that <see cref="IsWeb"/>.</summary>
+    private static readonly (string[] Words, string[] Libraries)[] Web =
+    [
+        ([""],
+        [
+            AspNet, $"{Extensions}Features", "Microsoft.Net.Http.Headers", .. OfAspNet(
+                "Hosting", "Hosting.Abstractions", "Hosting.Server.Abstractions", "Http", "Http.Abstractions", "Http.Extensions",
+                "Http.Features", "Http.Results", "Metadata", "Routing", "Routing.Abstractions", "Diagnostics", "HttpsPolicy"),
+        ]),
+        (["Mvc", "Controller", "ApiExplorer", "[From", "Problem"],
+            OfAspNet("Mvc", "Mvc.Abstractions", "Mvc.ApiExplorer", "Mvc.Core", "Mvc.DataAnnotations", "Mvc.ViewFeatures")),
+        (["HealthCheck"], OfAspNet("Diagnostics.HealthChecks")),
+        (["Auth", "Anonymous"],
+            OfAspNet("Authentication", "Authentication.Abstractions", "Authorization", "Authorization.Policy")),
+        (["Cors"], OfAspNet("Cors")),
+        (["Kestrel"], OfAspNet("Server.Kestrel", "Server.Kestrel.Core", "Connections.Abstractions")),
+        (["StaticFiles"], OfAspNet("StaticFiles")),
+        (["RateLimit"], OfAspNet("RateLimiting")),
+        (["Forwarded"], OfAspNet("HttpOverrides")),
+        (["ExceptionHandler"], OfAspNet("Diagnostics.Abstractions")),
+        (["HttpClient"], [$"{Extensions}Http"]),
+        (["MemoryCache"], [$"{Extensions}Caching.Memory", $"{Extensions}Caching.Abstractions"]),
+    ];
+
+    /// <summary>The site puts these, and what they need, into a pack that only a web application loads.</summary>
+    public static string[] OfWeb { get; } = [.. Web.SelectMany(group => group.Libraries)];
+
     /// <summary>The assemblies of packages that a program can refer to. The site puts them into a pack.</summary>
     public static string[] OfPackages { get; } = [.. Packages.SelectMany(group => group.Libraries).Distinct()];
 
@@ -107,9 +136,16 @@ public static class ProgramLibraries
     /// <summary>The libraries that a source names. It may need others too, which the compiler's errors then show.</summary>
     public static string[] NamedIn(string source) =>
     [
-        .. Framework.Concat(Packages).Where(group => group.Words.Any(word => source.Contains(word, StringComparison.Ordinal)))
+        .. Framework.Concat(Packages).Concat(IsWeb(source) ? Web : [])
+            .Where(group => group.Words.Any(word => source.Contains(word, StringComparison.Ordinal)))
             .SelectMany(group => group.Libraries).Distinct(),
     ];
+
+    /// <summary>All that a source can be given, but for <see cref="Extras"/>.</summary>
+    public static string[] AllFor(string source) => IsWeb(source) ? [.. All.Union(OfWeb)] : All;
+
+    /// <param name="source">With its implicit usings.</param>
+    public static bool IsWeb(string source) => source.Contains(AspNet, StringComparison.Ordinal);
 
     public static IEnumerable<string> ExtrasIn(string source) =>
         Extras.Where(library => source.Contains(library.Split('.')[0], StringComparison.Ordinal));
@@ -117,4 +153,6 @@ public static class ProgramLibraries
     /// <summary>Most packages have the name of their assembly.</summary>
     public static bool Has(string package) => All.Concat(Extras).Contains(package, StringComparer.OrdinalIgnoreCase)
         || package is "Serilog.Sinks.ColoredConsole" or "NETStandard.Library";
+
+    private static string[] OfAspNet(params string[] names) => Array.ConvertAll(names, name => $"{AspNet}.{name}");
 }

@@ -1,8 +1,9 @@
 namespace ActorLab.Playground;
 
 /// <summary>
-/// Takes the place of packages whose whole job the page does itself: giving a node its address, and giving it a console. Many samples
-/// call them in a line or two. Their stand-ins are compiled as one more project of the program, and a warning names each.
+/// Takes the place of packages whose whole job the page does itself: giving a node its address, its seed nodes and a console, and listing
+/// its routes. Many samples call them in a line or two. Their stand-ins are compiled as one more project of the program, and a warning
+/// names each. A lambda that sets options is never called, so it takes them as <c>dynamic</c>.
 /// </summary>
 internal static class StandIns
 {
@@ -75,8 +76,107 @@ internal static class StandIns
         }
         """;
 
+    private const string Management = """
+        namespace Akka.Management
+        {
+            using Akka.Hosting;
+
+            public static class AkkaHostingExtensions
+            {
+                public static AkkaConfigurationBuilder WithAkkaManagement(this AkkaConfigurationBuilder builder, string hostName = null,
+                    int? port = null, string bindHostname = null, int? bindPort = null, bool autoStart = true) => builder;
+
+                public static AkkaConfigurationBuilder WithAkkaManagement(
+                    this AkkaConfigurationBuilder builder, System.Action<dynamic> configure, bool autoStart = true) => builder;
+            }
+        }
+
+        namespace Akka.Management.Cluster.Bootstrap
+        {
+            using Akka.Hosting;
+
+            public static class AkkaHostingExtensions
+            {
+                public static AkkaConfigurationBuilder WithClusterBootstrap(this AkkaConfigurationBuilder builder,
+                    string serviceName = null, string serviceNamespace = null, string portName = null, int? requiredContactPoints = null,
+                    bool? newClusterEnabled = null, bool autoStart = true) => builder;
+
+                public static AkkaConfigurationBuilder WithClusterBootstrap(
+                    this AkkaConfigurationBuilder builder, System.Action<dynamic> configure, bool autoStart = true) => builder;
+            }
+        }
+
+        namespace Akka.Discovery.KubernetesApi
+        {
+            using Akka.Hosting;
+
+            public static class AkkaHostingExtensions
+            {
+                public static AkkaConfigurationBuilder WithKubernetesDiscovery(
+                    this AkkaConfigurationBuilder builder, string podLabelSelector = null) => builder;
+
+                public static AkkaConfigurationBuilder WithKubernetesDiscovery(
+                    this AkkaConfigurationBuilder builder, System.Action<dynamic> configure) => builder;
+            }
+        }
+
+        namespace Akka.Discovery.Config.Hosting
+        {
+            using Akka.Hosting;
+
+            public sealed class Service
+            {
+                public string Name { get; set; }
+                public string[] Endpoints { get; set; }
+            }
+
+            public static class AkkaHostingExtensions
+            {
+                public static AkkaConfigurationBuilder WithConfigDiscovery(
+                    this AkkaConfigurationBuilder builder, System.Action<dynamic> configure) => builder;
+            }
+        }
+        """;
+
+    private const string ApiDocuments = """
+        namespace Microsoft.OpenApi
+        {
+            public sealed class OpenApiInfo { public string Title, Version, Description; }
+            namespace Models { public sealed class OpenApiInfo { public string Title, Version, Description; } }
+        }
+
+        namespace Microsoft.Extensions.DependencyInjection
+        {
+            public static class ApiDocumentServices
+            {
+                public static IServiceCollection AddSwaggerGen(this IServiceCollection all, System.Action<dynamic> setup = null) => all;
+                public static IServiceCollection AddOpenApi(this IServiceCollection all, System.Action<dynamic> setup = null) => all;
+                public static IServiceCollection AddOpenApi(
+                    this IServiceCollection all, string name, System.Action<dynamic> setup = null) => all;
+            }
+        }
+
+        namespace Microsoft.AspNetCore.Builder
+        {
+            public static class ApiDocumentRoutes
+            {
+                public static IApplicationBuilder UseSwagger(this IApplicationBuilder app, System.Action<dynamic> setup = null) => app;
+                public static IApplicationBuilder UseSwaggerUI(this IApplicationBuilder app, System.Action<dynamic> setup = null) => app;
+                public static IEndpointConventionBuilder MapOpenApi(this Routing.IEndpointRouteBuilder app, string pattern = "") =>
+                    app.MapGroup("");
+                public static T WithOpenApi<T>(this T route) where T : IEndpointConventionBuilder => route;
+            }
+        }
+        """;
+
     private static readonly StandIn[] All =
     [
+        new("Akka.Management", "its calls do nothing here, because the lab gives the nodes their seed nodes",
+            Unless: ["AkkaManagement.Get", "AkkaManagementSetup", "AkkaManagementOptions"], _ => Management),
+        new("Swagger and OpenAPI", "their calls do nothing here, and Requests lists the routes", Unless: [], _ => ApiDocuments)
+        {
+            Words = [".AddSwaggerGen(", ".UseSwagger", ".AddOpenApi(", ".MapOpenApi(", ".WithOpenApi("],
+        },
         new("Akka.Bootstrap.Docker", "BootstrapFromDocker changes nothing here, because the lab gives the nodes their addresses",
             Unless: ["FromEnvironment("], _ => Docker),
         new("Petabridge.Cmd", "its calls do nothing here, and the page's console takes its place",
@@ -127,6 +227,9 @@ internal static class StandIns
     /// <param name="Code">Gives its source, from that of the program.</param>
     private sealed record StandIn(string Package, string Effect, string[] Unless, Func<string, string> Code)
     {
-        public bool IsNamedIn(string text) => text.Contains($"using {Package}", StringComparison.Ordinal);
+        /// <summary>A program with one of these needs it.</summary>
+        public string[] Words { get; init; } = [$"using {Package}"];
+
+        public bool IsNamedIn(string text) => Array.Exists(Words, word => text.Contains(word, StringComparison.Ordinal));
     }
 }

@@ -71,7 +71,7 @@ export class AkkaBackend extends EngineBackend {
   /** @type {EngineBackend["useCode"]} */
   async useCode(compiled) {
     this.choosePacks(Boolean(compiled));
-    if (compiled?.needsExtras) this.engine.packs.add("extras");
+    for (const pack of compiled?.packs ?? []) this.engine.packs.add(pack);
     try {
       return await super.useCode(compiled);
     } catch (error) {

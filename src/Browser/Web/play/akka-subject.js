@@ -4,6 +4,7 @@ import { messageOf } from "../base/words.js";
 import { isStandalone } from "../run/akka-frames.js";
 import { viewWithAkka } from "../run/akka-view.js";
 import { helpButton } from "../run/page.js";
+import { RequestPanel } from "../run/request-panel.js";
 import { loadApplications, openApplications, pathOf } from "./akka-applications.js";
 import { attackOf } from "./akka-attack.js";
 import { AkkaBackend } from "./akka-backend.js";
@@ -97,14 +98,15 @@ export class AkkaSubject {
   /** @type {Subject["arrange"]} */
   arrange(player) {
     const { backend, code, view } = this;
-    view.cluster.actions.append(this.#ofCluster.nextEvent);
+    const requests = new RequestPanel(backend);
+    view.cluster.actions.append(this.#ofCluster.nextEvent, requests.opener);
     view.cluster.actions.prepend(view.actorsBar?.steps ?? "");
     view.side.prepend(this.#question, this.#puzzle);
     view.verdict.append(this.#ending);
     view.about.after(view.actorsBar?.views ?? "");
     view.remarks.after(this.#attack);
     view.state.hidden = true; // Before the first frame, it would take half of an editor's height.
-    view.extras.append(this.#settings);
+    view.extras.append(requests, this.#settings);
     code.status.after(this.#earlier);
     code.append(make("div", { class: "buttons" }, button("Open a program…", openApplications), button("Download", () => this.#download())));
     player.append(this.#progress);
@@ -114,6 +116,7 @@ export class AkkaSubject {
     this.#settings.opener.addEventListener("click", () => backend.frame && code.show(false));
     backend.onProgress = text => say(this.#progress, text);
     backend.frames.add(frame => this.#show(frame));
+    backend.frames.add(({ akka }) => requests.show(akka?.program?.forms ?? []));
   }
 
   reset() {

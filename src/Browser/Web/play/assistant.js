@@ -74,9 +74,9 @@ export class Assistant {
     return Boolean(this.#warming ?? this.#compiled);
   }
 
-  /** Whether some code has named a library of the pack that few programs need. */
-  get hasExtras() {
-    return this.#engine.packs.has("extras");
+  /** Of the packs that few programs need, those whose libraries some code has named. */
+  get addedPacks() {
+    return ["extras", "web"].filter(pack => this.#engine.packs.has(pack));
   }
 
   /** @param {Work} work */

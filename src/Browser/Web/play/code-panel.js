@@ -222,7 +222,7 @@ export class CodePanel extends HTMLElement {
     this.#clearGrades();
     const isOfTab = this.sources.mistakes.some(mistake => mistake.isOfTab);
     put(this.status, !assembly && make("b", { class: "bad" }, isOfTab ? "It cannot run in the tab." : "It does not compile."));
-    return assembly && kind ? { kind, assembly, task: kind === "exercise" ? name : undefined, needsExtras: this.#assistant.hasExtras } : undefined;
+    return assembly && kind ? { kind, assembly, task: kind === "exercise" ? name : undefined, packs: this.#assistant.addedPacks } : undefined;
   }
 
   /** @param {import("./types.js").Mistake[]} mistakes Errors are listed first. Grades stay. */

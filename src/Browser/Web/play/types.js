@@ -10,7 +10,7 @@
  *   isOfTab?: boolean, id?: string}} Mistake
  * @typedef {{name: string, path: string, command?: string, isChosen: boolean, isLeftOut: boolean}} Program A project that can be started.
  * @typedef {NonNullable<import("../run/requests.js").Use["kind"]>} CodeKind
- * @typedef {{kind: CodeKind, assembly: string, task?: string, needsExtras?: boolean}} Compiled
+ * @typedef {{kind: CodeKind, assembly: string, task?: string, packs?: string[]}} Compiled
  *
  * @typedef {{name: string, goal: string, property: string, watched: Setup, steered?: Setup, solution?: string[]}} Puzzle
  *   The settings in which the simulator and the checker catch a mutant. It is a level if a solution is known.

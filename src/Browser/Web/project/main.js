@@ -6,9 +6,9 @@ import { openSpecOf } from "../live/saving.js";
 import { viewWithAkka } from "../run/akka-view.js";
 import { headerOf, helpButton, listenToKeys, PageNotice } from "../run/page.js";
 import { Player } from "../run/player.js";
+import { RequestPanel } from "../run/request-panel.js";
 import { ProjectBanner } from "./banner.js";
 import { ProjectBackend } from "./project-backend.js";
-import { RequestPanel } from "./request-panel.js";
 import { SourcePanel } from "./source-panel.js";
 
 const HELP = [
@@ -35,7 +35,8 @@ class ProjectPlayer extends Player {
     super({ name: "akka", backend, view, controls, needsColumn: () => false });
     this.backend = backend;
 
-    const requests = new RequestPanel(backend);
+    const keep = button("Keep as a test", () => backend.begin({ do: "keep" }), { title: "Writes the project's description" });
+    const requests = new RequestPanel(backend, keep);
     view.cluster.actions.prepend(view.actorsBar?.steps ?? "");
     view.cluster.actions.append(requests.opener, this.consoleOpener);
     view.about.after(view.actorsBar?.views ?? "");
@@ -51,6 +52,8 @@ class ProjectPlayer extends Player {
     });
     backend.statuses.add(status => {
       say(title, status.name);
+      requests.show(status.forms);
+      keep.hidden = !status.canKeep;
       document.title = `${status.name} · ActorLab`;
       notes.hidden = status.notes.length === 0;
       find.disabled = status.run === 0 || Boolean(status.work);

@@ -99,7 +99,7 @@ public abstract class NodeAgent
     /// <summary>
     /// A client of the program's own web server. It trusts any certificate on loopback, where it talks to its own process.
     /// </summary>
-    public HttpClient NewHttpClient()
+    public virtual HttpClient NewHttpClient()
     {
         var handler = new HttpClientHandler
         {

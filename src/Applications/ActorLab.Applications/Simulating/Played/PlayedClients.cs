@@ -13,17 +13,12 @@ namespace ActorLab.Applications;
 /// <summary>What a person does to a played run through its <see cref="Runner"/>: the load, single requests, faults, and the end.</summary>
 /// <param name="cluster">Of the run.</param>
 /// <param name="isOpenEnded">False for a storm or a scenario, which has its own operations and its own end.</param>
-internal sealed class PlayedClients(SimulatedCluster cluster, bool isOpenEnded)
+internal sealed class PlayedClients(SimulatedCluster cluster, bool isOpenEnded) : IRequestHost
 {
-    public const int MaxLoads = 10;
-
     private const int UsualRate = 4;
 
     /// <summary>The faults of a storm that begins in the middle of a run. These need nothing prepared at its start.</summary>
     private const string LateFaults = "partition,crash,stop,pause,slow";
-
-    /// <summary>For a request that a person has written. The program's own time-outs should come first.</summary>
-    public static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan WhileIdle = TimeSpan.FromMilliseconds(100);
 
@@ -172,17 +167,13 @@ internal sealed class PlayedClients(SimulatedCluster cluster, bool isOpenEnded)
         cluster.Nodes.Where(node => node.IsRunning && node.Name == (name ?? node.Name)).OrderByDescending(Serves).FirstOrDefault()
         ?? throw new CommandFailed(name is null ? "No node is running." : $"{name} is down or paused, so it cannot answer.");
 
-    public async Task<NodeAnswer> Send(SimulatedNode node, string verb, HandRequest written)
+    string IRequestHost.Asked(string? node) => Asked(node).Name;
+
+    public async Task<NodeAnswer> Send(string name, string verb, HandRequest request)
     {
-        var number = $"{++_requests}";
-        var request = written with
-        {
-            Target = written.Target.Replace(HandRequest.Number, number, StringComparison.Ordinal),
-            Body = written.Body.Replace(HandRequest.Number, number, StringComparison.Ordinal),
-            Assemblies = Programs[ProgramOf(node)].Assemblies,
-        };
+        var node = cluster[new NodeId(name)];
         _hasChangedByHand |= verb != HandRequest.Http || request.Kind != "GET";
-        var order = new OperationOrder(HandRequest.Workload, verb, request.Target, 0, RequestLimit) { Request = request };
+        var order = RequestCommands.OrderOf(verb, request with { Assemblies = Programs[ProgramOf(node)].Assemblies }, ++_requests);
         try
         {
             return await node.Ask(new NodeRequest("operations", order, order.Limit), CancellationToken.None).ConfigureAwait(false);
@@ -193,15 +184,10 @@ internal sealed class PlayedClients(SimulatedCluster cluster, bool isOpenEnded)
         }
     }
 
-    /// <summary>Repeats a request on all nodes that run the same program as this one, until the faults are over.</summary>
-    /// <exception cref="CommandFailed">There are too many loads.</exception>
-    public void Repeat(SimulatedNode like, string verb, HandRequest request, int rate)
-    {
-        if (_loads.Count == MaxLoads)
-        {
-            throw new CommandFailed($"A run has at most {MaxLoads} steady loads: request stop ends them.");
-        }
+    public int Loads => _loads.Count;
 
+    public void Repeat(string like, string verb, HandRequest request, int rate)
+    {
         var load = new SteadyLoad(rate);
         _loads.Add(load);
         _ = KeepSending();
@@ -210,16 +196,15 @@ internal sealed class PlayedClients(SimulatedCluster cluster, bool isOpenEnded)
         {
             for (var turn = 0; _loads.Contains(load) && Phase == ClientsPhase.Sending; turn++)
             {
-                var same = cluster.Nodes.Where(node => ProgramOf(node) == ProgramOf(like)).ToList();
+                var same = cluster.Nodes.Where(node => ProgramOf(node) == ProgramOf(cluster[new NodeId(like)])).ToList();
                 var serving = same.Exists(Serves) ? same.FindAll(Serves) : same;
-                _ = Send(serving[turn % serving.Count], verb, request);
+                _ = Send(serving[turn % serving.Count].Name, verb, request);
                 await Task.Delay(TimeSpan.FromSeconds(1) / rate).ConfigureAwait(false);
             }
         }
     }
 
-    /// <returns>How many there were.</returns>
-    public int EndLoads() => _loads.RemoveAll(_ => true);
+    public void EndLoads() => _loads.Clear();
 
     private static bool HasOperations(Application application) => new AppWorkload(application).Count > 0;
 

@@ -1,4 +1,3 @@
-using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Controller;
 using ActorLab.Core;
@@ -13,12 +12,9 @@ namespace ActorLab.Applications;
 /// </summary>
 public sealed class PlayedCommands : IOperationHost
 {
-    public const string Request = "request", Members = "cluster", Storm = "client storm";
+    public const string Members = "cluster", Storm = "client storm";
 
-    private const int MaxRate = 200, MaxFaults = 1_000, MaxBodyBytes = 64 * 1024;
-
-    private static readonly Parameter Body = Parameter.Text("body", "JSON, in which {n} is the request's number", MaxBodyBytes)
-        .Optional().OrEmpty();
+    private const int MaxFaults = 1_000;
 
     private readonly Application _application;
     private readonly Func<PlayedClients> _clients;
@@ -40,26 +36,11 @@ public sealed class PlayedCommands : IOperationHost
         AkkaSyntax.Leave.Doing(Leave), AkkaSyntax.Down.Doing(Down), AkkaSyntax.Join.Doing(Join), AkkaSyntax.DownUnreachable.Doing(DownLost),
     ];
 
-    private Command[] OfRequests =>
-    [
-        Sending(
-            "request http GET /health", "Sends a request to a route of a node's web server.",
-            Parameter.Choice("kind", "the method", "GET", "POST", "PUT", "PATCH", "DELETE"),
-            Parameter.Text("target", "a path with its query")),
-        Sending("request ask Orders GetOrder '{\"id\": 1}'", "Sends a message to an actor, and waits for its answer.", OfMessage()),
-        Sending("request tell /user/greeter Greet", "Sends a message to an actor, and waits for nothing.", OfMessage()),
-        FaultSyntax.Of("request stop", "Ends the steady loads that --rate has begun.")
-            .Doing(c => c.Line($"{Counted.Of(_clients().EndLoads(), "load")} ended")),
-    ];
-
-    /// <summary>What a command of <see cref="Request"/> asks for.</summary>
-    public static HandRequest RequestIn(CommandContext c) => new(c.Text("target"), c.Text("kind"), c.TextOrNull("body") ?? "");
-
     /// <param name="others">Those that the host has besides, whose names a description must not take.</param>
     /// <exception cref="BadInput">A command of the description cannot be typed.</exception>
     public IReadOnlyList<Palette> Palettes(IReadOnlyList<Palette> others)
     {
-        List<Palette> own = [.. others, new(Request, "Send a request of your own to a route or an actor.", OfRequests)];
+        List<Palette> own = [.. others, new RequestCommands(_clients).ToRoutesAndActors];
         if (_application.HasCluster && others.All(palette => palette.Name != Members))
         {
             own.Add(new(Members, "The members.", OfMembers));
@@ -81,7 +62,7 @@ public sealed class PlayedCommands : IOperationHost
             return [.. own, new(OperationPalettes.Client, "Check the run.", ofClients)];
         }
 
-        var rate = Parameter.Integer("rate", "operations a second; 0 stops them").Between(0, MaxRate);
+        var rate = Parameter.Integer("rate", "operations a second; 0 stops them").Between(0, RequestCommands.MaxRate);
         ofClients.Add(FaultSyntax.Of("client load 10", "Sets how often the description's clients ask.", rate).Doing(SetRate));
         return new OperationPalettes(_application.Workloads, _application.Commands, this).AddTo(own, ofClients);
     }
@@ -100,12 +81,6 @@ public sealed class PlayedCommands : IOperationHost
     private Task<RunResult> RunStorm(CommandContext c) =>
         _clients().Storm(c.Integer("seed"), (int)(c.IntegerOrNull("skip") ?? 0), (int)(c.IntegerOrNull("until") ?? MaxFaults));
 
-    private static Parameter[] OfMessage() =>
-    [
-        Parameter.Text("target", "its key in Akka.Hosting's registry, or its path", 500),
-        Parameter.Text("kind", "the name of one of the program's public classes", 300),
-    ];
-
     private static List<(string Name, bool IsReachable)> MembersOf(SimulatedNode node) =>
     [
         .. from member in node.Peek("GET", "status")?["members"]!.AsArray() ?? []
@@ -118,35 +93,6 @@ public sealed class PlayedCommands : IOperationHost
         {
             throw new CommandFailed(refusal.Sentence);
         }
-    }
-
-    private Command Sending(string example, string description, params Parameter[] own) => FaultSyntax.Of(
-        example, description,
-        [
-            .. own, Body, Parameter.Node("node", "where to send it; the first node that serves if omitted").AsSwitch(),
-            Parameter.Integer("rate", "repeat it so many times a second, on all nodes of that program").Between(1, MaxRate).AsSwitch(),
-        ]) with
-    { Handler = (c, _) => Send(c, verb: example.Split(' ')[1]) };
-
-    private async Task Send(CommandContext c, string verb)
-    {
-        var clients = _clients();
-        var node = clients.Asked(c.NodeOrNull("node"));
-        if (c.IntegerOrNull("rate") is { } rate)
-        {
-            clients.Repeat(node, verb, RequestIn(c), (int)rate);
-            c.Line($"{Counted.Of(rate, "request")} a second; request stop ends that");
-            return;
-        }
-
-        var answer = await clients.Send(node, verb, RequestIn(c)).ConfigureAwait(false);
-        if (answer.Outcome != Outcome.Ok)
-        {
-            var limit = Durations.Format(PlayedClients.RequestLimit);
-            throw new CommandFailed(answer.IsTimeout ? $"No answer came within {limit}." : answer.Sentence);
-        }
-
-        c.Line(Cell.Strong(node.Name), $" answers: {answer.Body?["reply"]}");
     }
 
     private void SetRate(CommandContext c)

@@ -31,7 +31,9 @@ internal static class KnownWaits
         {
             "Result" => member != name,
             "ReadLine" => arguments is null or 0,
-            "Read" or "GetResult" or "Run" or "Start" or "WaitForShutdown" => arguments == 0,
+            "Run" => arguments == 0 || (arguments == 1 && member is MemberAccessExpressionSyntax { Expression: var owner }
+                && $"{owner}" != nameof(Task)),
+            "Read" or "GetResult" or "Start" or "WaitForShutdown" => arguments == 0,
             "Take" or "Receive" or "WaitOne" => member != name && arguments <= 1,
             _ => arguments is not null,
         };
@@ -88,6 +90,7 @@ internal static class KnownWaits
             or ($"{Awaiters}.ValueTaskAwaiter" or $"{Awaiters}.ConfiguredValueTaskAwaitable", "GetResult")
             or ("System.Collections.Concurrent.BlockingCollection", "Take") => $"{member}{Suffix}",
         ($"{Hosting}.HostingAbstractionsHostExtensions", "Run" or "Start" or "WaitForShutdown")
+            or ("Microsoft.AspNetCore.Builder.WebApplication", "Run")
             or ($"{Hosting}.HostingAbstractionsHostBuilderExtensions", "Start") => $"{member}Async",
         _ => null,
     };

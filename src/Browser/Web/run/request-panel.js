@@ -1,9 +1,9 @@
 // <request-panel> lists the program's routes and messages. The reader sends one and follows it, or repeats it as a steady load.
 import { field } from "../base/dialogs.js";
 import { button, make, put, update } from "../base/dom.js";
-import { elementsOf } from "../run/output.js";
+import { elementsOf } from "./output.js";
 
-/** @typedef {import("../run/frames.js").RequestForm} Form */
+/** @typedef {import("./frames.js").RequestForm} Form */
 
 const USUAL_RATE = 5;
 
@@ -15,7 +15,6 @@ export class RequestPanel extends HTMLElement {
   #node = make("select", { "aria-label": "The node that gets it" });
   #rate = make("input", { "type": "number", "min": 1, "max": 200, "value": USUAL_RATE, "aria-label": "Requests a second" });
   #tell = button("Tell", () => this.#send("tell"), { title: "Sends it, and waits for no answer" });
-  #keep = button("Keep as a test", () => this.#backend.begin({ do: "keep" }), { title: "Writes the project's description" });
   #answer = make("div", { "class": "output answer", "aria-live": "polite" });
   /** @type {Form[]} */
   #forms = [];
@@ -23,20 +22,23 @@ export class RequestPanel extends HTMLElement {
   #askedAt = 0;
   #backend;
 
-  /** @param {import("./project-backend.js").ProjectBackend} backend */
-  constructor(backend) {
+  /**
+   * @param {import("../project/project-backend.js").ProjectBackend | import("../play/akka-backend.js").AkkaBackend} backend
+   * @param {HTMLElement[]} tools They stand beside the heading.
+   */
+  constructor(backend, ...tools) {
     super();
     this.#backend = backend;
     this.className = "panel";
     this.#toggle(false);
+    this.opener.hidden = true;
     this.append(
-      make("div", { class: "head" }, make("h2", {}, "Requests"), this.#keep),
+      make("div", { class: "head" }, make("h2", {}, "Requests"), ...tools),
       this.#choice, field("To", "", this.#target), field("Body", "{n} becomes the request's number.", this.#body),
       make("div", { class: "buttons" }, button("Send", () => this.#send(), { class: "primary" }), this.#tell, "to", this.#node),
       make("div", { class: "buttons" }, button("Repeat", () => this.#repeat()), this.#rate, "a second",
         button("Stop", () => backend.commands.run("request", "stop", {}, this.#printing()))),
       this.#answer);
-    backend.statuses.add(status => this.#show(status));
     backend.frames.add(({ nodes, about, play }) => {
       if (about || (play?.at ?? 0) < this.#askedAt) put(this.#answer); // It was of another run, or is yet to come.
       const names = nodes.map(node => node.name);
@@ -59,9 +61,8 @@ export class RequestPanel extends HTMLElement {
     this.opener.ariaPressed = String(isShown);
   }
 
-  /** @param {import("./project-backend.js").Status} status What was typed stays, unless a new build has other forms. */
-  #show({ forms, canKeep }) {
-    this.#keep.hidden = !canKeep;
+  /** @param {Form[]} forms What was typed stays, unless a new build has other forms. */
+  show(forms) {
     this.opener.hidden = forms.length === 0;
     if (JSON.stringify(forms) === JSON.stringify(this.#forms)) return;
     this.#forms = forms;
@@ -79,7 +80,7 @@ export class RequestPanel extends HTMLElement {
     put(this.#answer);
   }
 
-  /** @returns {import("../run/commands.js").Options} */
+  /** @returns {import("./commands.js").Options} */
   #printing() {
     this.#askedAt = 0;
     this.#backend.notice.tell();

@@ -1,0 +1,165 @@
+using ActorLab.Agent;
+using ActorLab.Applications;
+using ActorLab.Controller;
+using ActorLab.Core;
+
+namespace ActorLab.BrowserPrograms;
+
+/// <summary>
+/// Carries HTTP requests to the <see cref="TabServer"/> of a node. A request waits while its link is cut or its server is paused, is
+/// refused by a node that is down, and fails if that node dies before it answers. An address names a node, as <c>http://n2</c> does, or a
+/// port on <c>localhost</c>, where the asking process comes first.
+/// </summary>
+/// <param name="cluster">Has the faults.</param>
+/// <param name="processes">The newest of each node.</param>
+internal sealed class TabWeb(LiveCluster cluster, OrderedDictionary<string, ProgramProcess> processes) : IRequestHost
+{
+    private static readonly TimeSpan Latency = TimeSpan.FromMilliseconds(1);
+
+    /// <summary>How often a request that waits looks for a healed link or a dead server.</summary>
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
+
+    private readonly TabNodes _nodes = new(cluster, processes.GetValueOrDefault);
+    private readonly List<object> _loads = [];
+    private readonly Dictionary<System.Reflection.Assembly, RequestForm[]> _forms = [];
+    private long _requests;
+
+    public int Loads => _loads.Count;
+
+    /// <summary>Those of a program stay while its nodes are down.</summary>
+    public RequestForm[] Forms
+    {
+        get
+        {
+            foreach (var process in processes.Values.Where(process => process.Agent.Server is not null))
+            {
+                _forms.TryAdd(process.Start.Program, process.Agent.Server!.Forms);
+            }
+
+            return [.. _forms.Values.SelectMany(forms => forms)];
+        }
+    }
+
+    /// <summary>Its inner exception tells <see cref="BrowserGaps"/> that the program is not at fault.</summary>
+    public static HttpRequestException Unreachable(Uri address) =>
+        new($"{address.Authority} cannot be reached.", new PlatformNotSupportedException($"{address.Host} is outside the tab."));
+
+    public async Task<HttpResponseMessage> Fetch(HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        var client = ProgramProcess.Current!;
+        var address = request.RequestUri!;
+        var node = NodeAt(address, client) ?? throw Refused(address);
+        await Cross(client.Name, node, cancellationToken).ConfigureAwait(false);
+        var process = processes[node];
+        var server = Serves(process) ? process.Agent.Server! : throw Refused(address);
+
+        // The test server disposes of a request's content, which a redirect needs again.
+        using var copy = await CopyOf(request, cancellationToken).ConfigureAwait(false);
+        var answer = AnswerOf(server, cluster[node].Process, copy);
+        while (await Task.WhenAny(answer, Task.Delay(Poll, cancellationToken)).ConfigureAwait(false) != answer)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            if (process.HasEnded)
+            {
+                throw new HttpRequestException(HttpRequestError.ResponseEnded, "The response ended prematurely.");
+            }
+        }
+
+        await Cross(node, client.Name, cancellationToken).ConfigureAwait(false);
+        var response = await answer.ConfigureAwait(false);
+        response.RequestMessage = request;
+        return response;
+    }
+
+    public string Asked(string? node) => cluster.Asked(node ?? processes.Values.FirstOrDefault(Serves)?.Name).Name;
+
+    public async Task<NodeAnswer> Send(string name, string verb, HandRequest request)
+    {
+        var order = RequestCommands.OrderOf(verb, request, ++_requests);
+        try
+        {
+            return await _nodes.Ask(new NodeId(cluster[name].Host?.Name ?? name), new("operations", order, order.Limit), default)
+                .ConfigureAwait(false);
+        }
+        catch (NodeSilent silent)
+        {
+            return NodeAnswer.Silent(name, silent);
+        }
+    }
+
+    public void Repeat(string like, string verb, HandRequest request, int rate)
+    {
+        var load = new object();
+        var program = processes[cluster[like].Host?.Name ?? like].Start.Program;
+        _loads.Add(load);
+        SendNext(turn: 0);
+
+        void SendNext(int turn)
+        {
+            if (_loads.Contains(load))
+            {
+                var serving = processes.Values.Where(process => process.Start.Program == program && Serves(process)).ToList();
+                _ = Send(serving.Count == 0 ? like : serving[turn % serving.Count].Name, verb, request);
+                cluster.Loop.After(TimeSpan.FromSeconds(1) / rate, cluster.Loop.Driver, () => SendNext(turn + 1));
+            }
+        }
+    }
+
+    public void EndLoads() => _loads.Clear();
+
+    private static bool Serves(ProgramProcess process) => process is { HasEnded: false, Agent.Server.HasStopped: false };
+
+    private static HttpRequestException Refused(Uri address) =>
+        new(HttpRequestError.ConnectionError, $"Connection refused ({address.Host}:{address.Port})");
+
+    private static async Task<HttpRequestMessage> CopyOf(HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        var copy = new HttpRequestMessage(request.Method, request.RequestUri);
+        request.Headers.ToList().ForEach(header => copy.Headers.TryAddWithoutValidation(header.Key, header.Value));
+        if (request.Content is { } content)
+        {
+            copy.Content = new ByteArrayContent(await content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false));
+            content.Headers.ToList().ForEach(header => copy.Content.Headers.TryAddWithoutValidation(header.Key, header.Value));
+        }
+
+        return copy;
+    }
+
+    /// <returns>Null if no process has ever listened at that port of this machine.</returns>
+    private string? NodeAt(Uri address, ProgramProcess client)
+    {
+        if (!address.IsLoopback)
+        {
+            return processes.ContainsKey(address.Host) ? address.Host : throw Unreachable(address);
+        }
+
+        var listeners = processes.Values.Prepend(client)
+            .Where(process => process.Agent.Server?.Addresses.Any(own => own.Port == address.Port) == true);
+        return listeners.OrderByDescending(Serves).FirstOrDefault()?.Name;
+    }
+
+    /// <summary>The server works in its own process, and the client goes on in its own.</summary>
+    private Task<HttpResponseMessage> AnswerOf(TabServer server, LoopProcess owner, HttpRequestMessage request)
+    {
+        var loop = cluster.Loop;
+        var client = loop.Process;
+        var answer = new TaskCompletionSource<HttpResponseMessage>();
+        loop.Post(owner, new Action(() => server.Answer(request).ContinueWith(
+            ended => loop.Post(client, new Action(() => answer.SetResult(ended.Result))), TaskScheduler.Default)));
+        return answer.Task;
+    }
+
+    /// <summary>TCP sends again until the link carries both ways.</summary>
+    private async Task Cross(string from, string to, CancellationToken cancellationToken)
+    {
+        if (from != to)
+        {
+            await Task.Delay(Latency, cancellationToken).ConfigureAwait(false);
+        }
+
+        while (cluster.InForce.Cuts.Any(cut => (cut.From.Name, cut.To.Name) == (from, to) || (cut.From.Name, cut.To.Name) == (to, from)))
+        {
+            await Task.Delay(Poll, cancellationToken).ConfigureAwait(false);
+        }
+    }
+}
