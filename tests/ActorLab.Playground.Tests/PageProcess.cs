@@ -3,6 +3,7 @@ using System.Text.Json;
 using ActorLab.Agent;
 using ActorLab.BrowserCluster;
 using ActorLab.BrowserPrograms;
+using ActorLab.Playground;
 using ActorLab.Seeded;
 using ActorLab.Site;
 using ActorLab.Tests.Playground.Goals;
@@ -124,6 +125,11 @@ public sealed class PageProcess : IDisposable
         var patched = _folder.CreateSubdirectory("patched");
         CopyFiles(AppContext.BaseDirectory, Application, "*.dll");
         CopyFiles(AppContext.BaseDirectory, Application, "*.runtimeconfig.json");
+        foreach (var name in TestProjects.Libraries.Concat(["Akka.Remote.Hosting", "Akka.Cluster.Hosting", "Akka.Persistence.Hosting"]))
+        {
+            File.Copy(BuiltSite.Inputs.PathOf(name), Path.Combine(Application, $"{name}.dll"), overwrite: true);
+        }
+
         CopyFiles(Path.Combine(installed, "../../Microsoft.AspNetCore.App", Path.GetFileName(installed)), all, "*.dll");
         CopyFiles(Application, all, "*.dll");
         CopyFiles(installed, all, "*.dll");
@@ -134,7 +140,8 @@ public sealed class PageProcess : IDisposable
         Patcher.Patch(all, patched.FullName, [.. hooks]);
         foreach (var file in patched.EnumerateFiles())
         {
-            var folder = File.Exists(Path.Combine(installed, file.Name)) ? copied : Application;
+            string[] frameworks = [copied, Path.Combine(copied, "../../Microsoft.AspNetCore.App", Path.GetFileName(copied))];
+            var folder = Array.Find(frameworks, framework => File.Exists(Path.Combine(framework, file.Name))) ?? Application;
             file.CopyTo(Path.Combine(folder, file.Name), overwrite: true);
         }
 

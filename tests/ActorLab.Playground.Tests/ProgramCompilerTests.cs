@@ -14,7 +14,8 @@ public sealed class ProgramCompilerTests
     [InlineData("Npgsql", "using Npgsql;\n_ = \"provider = cluster\";", "Line 4 of App.csproj needs Npgsql,", "lab up --app App.csproj")]
     [InlineData("Npgsql", "using Akka.Cluster;\nusing Npgsql;\n" + Hello, "Line 4 of App.csproj needs Npgsql,", Local)]
     [InlineData("Petabridge.Cmd.Host", OwnPalette, "Line 4 of App.csproj needs Petabridge.Cmd.Host,", Local)]
-    [InlineData("Akka", "\nWebApplication.Create().Run();", "Line 2 of Program.cs needs ASP.NET Core,", "dotnet run --project App.csproj")]
+    [InlineData("Akka", "\nMicrosoft.AspNetCore.Builder.WebApplication.CreateBuilder().Services.AddSignalR();",
+        "Line 2 of Program.cs needs the part of ASP.NET Core with AddSignalR,", Local)]
     public void What_the_tab_lacks_gets_one_sentence_with_a_command(string package, string source, string start, string command)
     {
         var (code, mistakes) = Compile(("App.csproj", ProjectWith(package)), ("Program.cs", source));

@@ -16,7 +16,7 @@ namespace ActorLab.Site;
 /// files it takes <c>whole</c> instead, and it adds the others when the engine misses one of their assemblies.
 /// A reader's program is compiled against <c>exhibits</c> and <c>akka-modules</c>, and runs with <c>akka-host</c> too, whose hooked
 /// assemblies replace those of the others. <c>akka</c> is all of that in one pack, trimmed to what the precompiled bank uses.
-/// <c>extras</c> and <c>web</c> are added for a program that names one of their libraries.
+/// <c>extras</c>, <c>web</c> and <c>tests</c> are added for a program that names one of their libraries.
 /// Size does not matter on loopback, so only a published site is trimmed and compressed.
 /// </remarks>
 internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
@@ -53,7 +53,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
 
     /// <summary>The assemblies of other people's packages.</summary>
     public static IEnumerable<string> Libraries => Engine.Concat(Signatures).Concat(Exhibits).Concat(CommandLine).Concat(Compiler)
-        .Union([.. Modules, .. AkkaPack.Host, .. ProgramLibraries.Extras, .. WebPack.Roots])
+        .Union([.. Modules, .. AkkaPack.Host, .. ProgramLibraries.Extras, .. WebPack.Roots, .. TestProjects.Libraries])
         .Where(name => !name.StartsWith("ActorLab.", StringComparison.Ordinal));
 
     /// <summary>Adds the packs to the site, and returns their list for the page.</summary>
@@ -71,7 +71,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
             ("lean", [.. whole.Where(file => file.Name != NotInLean), .. signatures]),
             ("runtime", runtime), ("whole", whole), ("signatures", signatures),
             ("exhibits", FilesOf(Exhibits)), ("commands", FilesOf(CommandLine)), ("compiler", FilesOf(Compiler)),
-            ("akka-modules", FilesOf(Modules)), ("extras", FilesOf(ProgramLibraries.Extras)),
+            ("akka-modules", FilesOf(Modules)), ("extras", FilesOf(ProgramLibraries.Extras)), ("tests", FilesOf(TestProjects.Libraries)),
         ];
         var list = new JsonObject();
         foreach (var (name, files) in packs)

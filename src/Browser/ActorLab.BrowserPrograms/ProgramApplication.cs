@@ -32,6 +32,7 @@ public class ProgramApplication : IPageApplication
             ProgramProcess.Current?.Start is { } start ? [start.Program.Location, .. start.Manifest.Arguments] : null;
         Waits.NextLine = () => ProgramProcess.Current!.NextLine();
         Waits.RunningProcess = () => ProgramProcess.Current!;
+        TestProjects.Run = () => ProgramProcess.Current!.RunTests();
         Waits.Threads = new LoopThreads();
     }
 

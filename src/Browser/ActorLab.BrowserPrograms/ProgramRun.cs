@@ -87,6 +87,7 @@ internal sealed class ProgramRun : IApplicationRun
     public string? Ending =>
         !HasEnded ? Clients?.Failure
         : Crash is { } crash ? $"The program has crashed: {crash}"
+        : _program.HasTests ? TestRun.SummaryOf(TestResults)
         : $"The program has ended, with exit code {ExitCode}.";
 
     public int? ExitCode => HasEnded && Crash is null ? _processes.GetAt(0).Value.ExitCode : null;
@@ -95,6 +96,8 @@ internal sealed class ProgramRun : IApplicationRun
     private bool HasEnded => !_cluster.HasInjected && Processes.All(process => process.HasEnded);
 
     private string? Crash => Processes.Select(process => process.Crash).FirstOrDefault(crash => crash is not null);
+
+    private List<RunFinding> TestResults => [.. Processes.SelectMany(process => process.Tests?.Results ?? [])];
 
     private bool HasCluster => _cluster.Nodes.Any(node => node.Membership is not null) || _settings.HasLabAddresses;
 
@@ -154,6 +157,11 @@ internal sealed class ProgramRun : IApplicationRun
 
     public RunFinding[] Verdicts(long now)
     {
+        if (_program.HasTests)
+        {
+            return [.. TestResults.Append(_crash).OfType<RunFinding>()]; // A test may break its actors on purpose.
+        }
+
         var ofNodes = _cluster.Judges.JudgeCluster(now).Where(finding => finding.Name != SingleInstanceJudge.Name);
         var failures = ofNodes.Append(_crash).OfType<RunFinding>().Where(finding => finding.Verdict == VerdictKind.Violated).ToList();
         var claims = _cluster.Judges.JudgeClaims(_program.Manifest?.Demands.Claims ?? []);

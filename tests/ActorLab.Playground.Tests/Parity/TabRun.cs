@@ -17,6 +17,8 @@ internal sealed record TabRun(string Code, int Seconds, TypedLine[] Lines)
 {
     private static readonly ProgramCompiler Compiler = new(new CompilerInputs(BuiltSite.Inputs.Read), BuiltSite.Inputs.Read);
 
+    private static ClusterSetup Setup => new(Seed: 1, Nodes: 3, Accounts: 30, Rate: 4, Hocon: null);
+
     public static TabRun Of(Dictionary<string, string> files, int seconds, params TypedLine[] lines)
     {
         lock (Compiler)
@@ -30,7 +32,7 @@ internal sealed record TabRun(string Code, int Seconds, TypedLine[] Lines)
     /// <summary>Only for the <see cref="PageProcess"/>.</summary>
     public TabOutcome Play()
     {
-        var run = new BrowserCluster.ClusterRun(new ClusterSetup(1, 3, 30, 4, null), new ProgramApplication(Compiled.Parse(Code)), _ => { });
+        var run = new BrowserCluster.ClusterRun(Setup, new ProgramApplication(Compiled.Parse(Code)), _ => { });
         var answers = new List<Func<IEnumerable<Output>>>();
         var waiting = new Queue<TypedLine>(Lines);
         while (run.Now.Time < Seconds * 1e6 && run.Now.Ending is null)
@@ -52,7 +54,7 @@ internal sealed record TabRun(string Code, int Seconds, TypedLine[] Lines)
             .. log.All.Select(line => $"{line.Node}: {line.Text}"),
             .. answers.SelectMany(outputs => outputs()).Select(ClusterScript.TextOf),
             .. run.Now.Akka.Explanation.Select(sentence => sentence.Text),
-            .. run.Now.Verdicts.Select(verdict => $"{verdict.Name}: {verdict.Verdict}"),
+            .. run.Now.Verdicts.Select(verdict => $"{verdict.Name}: {verdict.Verdict}. {verdict.Sentence}"),
             run.Now.Ending,
         ];
         return new([.. log.Printed.Where(line => line.Kind == PrintedAs.Console).Select(line => line.Text)], string.Join('\n', shown));

@@ -113,7 +113,7 @@ public sealed class WebApplicationTests(PageProcess page) : IClassFixture<PagePr
 
         var outcome = await page.Play(TabRun.Of(new() { ["Program.cs"] = Program }, 25, lines));
 
-        Assert.Equal(["n1 3", "n2 3", "n3 3"], outcome.Printed);
+        Assert.True(outcome.Printed is ["n1 3", "n2 3", "n3 3"], outcome.Shown);
     }
 
     private static Dictionary<string, string> ServerAnd(string client) => new()

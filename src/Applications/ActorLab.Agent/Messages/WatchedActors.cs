@@ -158,6 +158,7 @@ internal sealed class WatchedActors(IRecordedHost host)
             _ when cell.Props.RouterConfig is not (null or NoRouter) => PlaceKind.Router,
             _ when isOfSystem && (Inherits(type, "WriteJournalBase") || Inherits(type, "SnapshotStore")) => PlaceKind.Journal,
             _ when host.IsOfProgram(type.Assembly) => PlaceKind.Own,
+            "InternalTestActor" => PlaceKind.Own, // a probe of Akka.TestKit
             "ShardRegion" => PlaceKind.Region,
             "Shard" => PlaceKind.Shard,
             "ClusterSingletonProxy" => PlaceKind.Proxy,

@@ -27,6 +27,9 @@ public static class CodeGuard
     private static int _rounds;
     private static int _stepsAtOneTime;
 
+    /// <summary>Whether the run ends after the present step.</summary>
+    public static bool IsStopped => _ending is not null;
+
     /// <summary>Whether the present step has run any of the reader's code.</summary>
     internal static bool HasRunInStep { get; private set; }
 
@@ -125,6 +128,16 @@ public static class CodeGuard
 
         _rounds = 0;
         HasRunInStep = false;
+    }
+
+    /// <summary>After a wait, the code that has waited is the one that runs.</summary>
+    internal static void GoOnAt((string File, int Line)? blocked, string? statement)
+    {
+        if (blocked is var (file, line))
+        {
+            MayBlock(file, line);
+            Statement = statement;
+        }
     }
 
     internal static void RefuseToWaitForThread()

@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using ActorLab.Agent;
 using ActorLab.Seeded;
 using Akka.Actor;
+using Akka.Actor.Internal;
 using static ActorLab.Seeded.DotNetInternals.OfBrowser;
 
 namespace ActorLab.BrowserCluster;
@@ -154,6 +155,7 @@ public sealed class EventLoop
         var process = Process;
         var caller = ThreadContext.Capture();
         var blocked = CodeGuard.Place;
+        var statement = CodeGuard.Statement;
         var cause = Recorded.Cause;
         var limit = _steps + MaxStepsAtOnce;
         var thread = Thread;
@@ -186,6 +188,7 @@ public sealed class EventLoop
         finally
         {
             _waits.End(outerWaits);
+            CodeGuard.GoOnAt(blocked, statement);
             Thread = thread;
             Process = process;
             Recorded.Cause = cause;
@@ -241,6 +244,7 @@ public sealed class EventLoop
 
         Process = work.Owner;
         Thread = null;
+        InternalCurrentActorCellKeeper.Current = null; // Akka's test kit leaves its actor there.
         Recorded.Cause = work.Owner == Driver ? 0 : work.Cause;
         _steps++;
         _drawsInStep = 0;

@@ -10,7 +10,7 @@ namespace ActorLab.BrowserCluster;
 /// Knows where the reader's code has thrown. A browser's stack traces have no lines, so the compiler marks each statement in
 /// <see cref="CodeGuard.Statement"/>, and this reads that mark when an exception is first thrown.
 /// </summary>
-internal static class ThrowSites
+public static class ThrowSites
 {
     private static readonly ConditionalWeakTable<Exception, ThrowSite> Known = [];
 

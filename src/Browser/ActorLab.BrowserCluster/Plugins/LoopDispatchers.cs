@@ -10,11 +10,11 @@ internal sealed class LoopDispatchers : MessageDispatcherConfigurator
 
     public LoopDispatchers(Config config, IDispatcherPrerequisites prerequisites)
         : base(config, prerequisites) =>
-        _dispatcher = new LoopDispatcher(this, config, ((LoopScheduler)prerequisites.Scheduler).Process);
+        _dispatcher = new LoopDispatcher(this, config, (prerequisites.Scheduler as LoopScheduler)?.Process ?? EventLoop.Current.Process);
 
     public override MessageDispatcher Dispatcher() => _dispatcher;
 
-    private sealed class LoopDispatcher : MessageDispatcher
+    internal sealed class LoopDispatcher : MessageDispatcher
     {
         private readonly EventLoop _loop = EventLoop.Current;
         private readonly LoopProcess _process;

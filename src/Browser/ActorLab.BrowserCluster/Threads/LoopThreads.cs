@@ -11,8 +11,10 @@ public sealed class LoopThreads : IThreads
     /// <summary>The state of each task that runs a plain handler.</summary>
     private static readonly object HandlerMark = new();
 
-    public bool CanYield => InternalCurrentActorCellKeeper.Current is null || TaskScheduler.Current is ActorTaskScheduler
-        || CurrentTask(null)?.AsyncState == HandlerMark;
+    /// <summary>Another dispatcher, such as the test kit's, may run its actor on the sender's thread, which must block too.</summary>
+    public bool CanYield => InternalCurrentActorCellKeeper.Current is not { } cell
+        || (cell.Dispatcher is LoopDispatchers.LoopDispatcher
+            && (TaskScheduler.Current is ActorTaskScheduler || CurrentTask(null)?.AsyncState == HandlerMark));
 
     public bool HasBlockedCall => EventLoop.Current.Thread.Outermost is not null;
 

@@ -31,12 +31,23 @@ internal static class LaunchSettings
             return profile is null ? plain : plain with
             {
                 Arguments = [.. LaunchArguments.Split(profile.TextOrNull("commandLineArgs") ?? "")],
-                Environment = profile.Object("environmentVariables").ToDictionary(pair => pair.Key, pair => $"{pair.Value}"),
+                Environment = EnvironmentOf(profile),
             };
         }
         catch (Exception error) when (error is JsonException or FormatException)
         {
             throw new BadInput($"{File} cannot be read: {error.Message}");
         }
+    }
+
+    private static Dictionary<string, string> EnvironmentOf(JsonNode profile)
+    {
+        var variables = profile.Object("environmentVariables").ToDictionary(pair => pair.Key, pair => $"{pair.Value}");
+        if (profile.TextOrNull("applicationUrl") is { } addresses)
+        {
+            variables.TryAdd("ASPNETCORE_URLS", addresses);
+        }
+
+        return variables;
     }
 }

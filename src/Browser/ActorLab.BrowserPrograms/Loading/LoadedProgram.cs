@@ -19,7 +19,7 @@ internal sealed record LoadedProgram
         : this(OwnAssemblies.LoadAfresh(code.Assemblies))
     {
         var calls = code.Assemblies.SelectMany(CallsIn).ToList();
-        NeedsOwnAddresses = calls.Exists(
+        NeedsOwnAddresses = HasTests || calls.Exists(
             call => call is ("Cluster", "Join" or "JoinAsync" or "JoinSeedNodes" or "JoinSeedNodesAsync") or ("ClusterClient", _));
         DiscoversSeeds = calls.Exists(call => call.Member is "BootstrapFromDocker" or "WithClusterBootstrap");
         IsWeb = Uses(ProgramLibraries.AspNet);
@@ -56,6 +56,8 @@ internal sealed record LoadedProgram
 
     /// <summary>What the lab's own work can load.</summary>
     public ProcessAssemblies All => field ??= new ProcessAssemblies(Assemblies, lacking: []);
+
+    public bool HasTests => Array.Exists(Assemblies, IsOfTests);
 
     public FakeData FakeData { get; }
 
@@ -106,6 +108,8 @@ internal sealed record LoadedProgram
             .SelectMany(reference => DeployedWith(Assemblies.First(assembly => NameOf(assembly) == reference.Value)))
             .Append(program).Distinct(),
     ];
+
+    private static bool IsOfTests(Assembly assembly) => assembly.EntryPoint?.DeclaringType!.Name == TestProjects.MainType;
 
     private static List<(string Type, string Member)> CallsIn(byte[] image)
     {
@@ -176,6 +180,7 @@ internal sealed record LoadedProgram
     private List<NodeStart> NodesWithoutDescription() =>
     [
         .. Assemblies.Where(assembly => assembly.EntryPoint is not null)
+            .Except(Assemblies.Where(IsOfTests).SelectMany(tests => DeployedWith(tests).Except([tests])))
             .OrderBy(assembly => NameOf(assembly).Split('.')[^1].ToLowerInvariant() is var name
                 && (name.Contains("client") || name.Contains("front")))
             .Select(assembly => new NodeStart(assembly, LaunchSettings.Of(assembly))),

@@ -14,6 +14,7 @@ namespace ActorLab.BrowserPrograms;
 internal sealed class SystemSettings(LiveCluster cluster, LoadedProgram program)
 {
     private const string Tcp = ClusterOverrides.Tcp;
+    private const string Scheduler = "akka.scheduler.implementation";
     private const int FirstFreePort = 50_001;
 
     /// <summary>Within this time, a program that makes a whole cluster in one process has created its second actor system.</summary>
@@ -77,7 +78,12 @@ internal sealed class SystemSettings(LiveCluster cluster, LoadedProgram program)
         hocon.Set("akka.actor.telemetry.enabled", true);
         LoggerOverrides.Apply(hocon, provider is ProviderSelection.Cluster, Say);
         ProgramStores.Apply(hocon, node.Process, Say);
-        return new FlatConfig(SettingRules.OfEverySystem).WithFallback(hocon.Result);
+        var all = new FlatConfig(SettingRules.OfEverySystem).WithFallback(hocon.Result);
+
+        // A test moves that scheduler's time itself.
+        return own.GetString(Scheduler, "") is var chosen && chosen.StartsWith("Akka.TestKit.TestScheduler", StringComparison.Ordinal)
+            ? ConfigurationFactory.ParseString($"{Scheduler} = \"{chosen}\"").WithFallback(all)
+            : all;
     }
 
     public void Say(string sentence)

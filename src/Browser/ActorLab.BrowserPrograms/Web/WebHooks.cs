@@ -3,7 +3,7 @@ using ActorLab.Seeded;
 
 namespace ActorLab.BrowserPrograms;
 
-/// <summary>Leads a web application's <see cref="HttpClient"/>s to <see cref="TabWeb"/>, and follows redirects as their handler would.</summary>
+/// <summary>Leads a web application's <see cref="HttpClient"/>s to <see cref="TabWeb"/>, and follows redirects for them.</summary>
 internal static class WebHooks
 {
     private const string Http = "System.Net.Http";

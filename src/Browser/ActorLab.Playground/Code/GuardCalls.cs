@@ -74,7 +74,7 @@ public static class GuardCalls
         }
     }
 
-    /// <summary>A statement is marked where it begins, and again after a call, which may have run the reader's other methods.</summary>
+    /// <summary>A statement is marked where it begins, and again after a call or an await, during which other code has run.</summary>
     private static List<(Instruction Before, SequencePoint Place)> MarksOf(MethodBody body, List<SequencePoint> points)
     {
         var marks = new List<(Instruction, SequencePoint)>();
@@ -85,7 +85,9 @@ public static class GuardCalls
             var isAfterCall = instruction.Previous?.OpCode.FlowControl == FlowControl.Call && instruction.OpCode.Code != Code.Ret;
             var begins = starts.TryGetValue(instruction.Offset, out var point);
             current = point ?? current;
-            if (current is not null && (begins || isAfterCall) && instruction.OpCode.Code != Code.Nop)
+            var endsAwait = instruction.Operand is MethodReference { Name: "GetResult", DeclaringType.IsValueType: true }
+                && instruction.Previous?.OpCode.OpCodeType != OpCodeType.Prefix;
+            if (current is not null && (begins || isAfterCall || endsAwait) && instruction.OpCode.Code != Code.Nop)
             {
                 marks.Add((instruction, current));
             }

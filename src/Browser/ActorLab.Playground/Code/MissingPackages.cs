@@ -11,7 +11,9 @@ namespace ActorLab.Playground;
 /// </summary>
 internal static class MissingPackages
 {
-    private const string AspNet = "ASP.NET Core";
+    /// <summary>What brings in a part of ASP.NET Core that needs sockets or a source generator.</summary>
+    private static readonly string[] OfPagesAndHubs =
+        ["AddSignalR", "MapHub", "AddRazorComponents", "MapRazorComponents", "AddServerSideBlazor"];
 
     /// <summary>The compiler's errors for a namespace, a type or an extension method that it does not know.</summary>
     private static readonly string[] OfUnknownNames = ["CS0012", "CS0103", "CS0234", "CS0246", "CS1061", "CS1069", "CS1929"];
@@ -42,16 +44,18 @@ internal static class MissingPackages
             return null;
         }
 
-        return Needs(culprit with { Name = IsOfAspNet(culprit.Name) ? AspNet : culprit.Name }, advice);
+        return Needs(culprit, advice);
     }
 
     /// <summary>Code that uses sockets compiles, and the rest of its program may work, so this is a warning.</summary>
     /// <returns>Null if the project does not use any.</returns>
     public static Mistake? WarnOfSockets(Compilation compilation, Func<string> advice)
     {
-        var trees = compilation.SyntaxTrees.Where(tree => Array.Exists(OfSockets, $"{tree}".Contains));
+        var isWeb = compilation.ReferencedAssemblyNames.Any(library => library.Name == ProgramLibraries.AspNet);
+        string[] lacking = [.. OfSockets.Where(name => !isWeb || name != nameof(HttpClient))];
+        var trees = compilation.SyntaxTrees.Where(tree => Array.Exists(lacking, $"{tree}".Contains));
         var use = trees.SelectMany(tree => tree.GetRoot().DescendantNodes()).FirstOrDefault(node =>
-            node is IdentifierNameSyntax or QualifiedNameSyntax { Left: IdentifierNameSyntax } && OfSockets.Contains($"{node}"));
+            node is IdentifierNameSyntax or QualifiedNameSyntax { Left: IdentifierNameSyntax } && lacking.Contains($"{node}"));
         if (use?.GetLocation().GetMappedLineSpan() is not { } place)
         {
             return null;
@@ -63,9 +67,6 @@ internal static class MissingPackages
 
     private static Mistake Needs(PackageUse culprit, string advice) => Mistake.At(
         culprit.File, culprit.Line, $"Line {culprit.Line} of {culprit.File} needs {culprit.Name}, which the tab does not have: {advice}.");
-
-    private static bool IsOfAspNet(string name) =>
-        name.StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal) || name == "Microsoft.NET.Sdk.Web";
 
     private static PackageUse? CulpritOf(Diagnostic error, List<PackageUse> lacking, Compilation compilation)
     {
@@ -93,13 +94,15 @@ internal static class MissingPackages
                 ?? (IsMisspelt(node, compilation) ? null : new PackageUse($"{imported}", place.File, place.Line));
         }
 
-        if ($"{node}" is "WebApplication" or "WebHost" or "ConfigureWebHostDefaults")
+        if (OfPagesAndHubs.Contains(node.GetFirstToken().ValueText))
         {
-            return lacking.Find(package => IsOfAspNet(package.Name)) ?? new PackageUse(AspNet, place.File, place.Line);
+            return new PackageUse($"the part of ASP.NET Core with {node.GetFirstToken()}", place.File, place.Line);
         }
 
         return error.Id switch
         {
+            "CS0246" when $"{node}" == "PersistenceTestKit" => new PackageUse("Akka.Persistence.TestKit.Xunit", place.File, place.Line),
+
             // A package's extension methods often lie in a namespace that is there without it, such as AddRedis or WriteTo.Seq.
             "CS1061" => lacking.Find(package => $"{node}".Contains(package.Name.Split('.')[^1], StringComparison.Ordinal)),
 
@@ -114,11 +117,6 @@ internal static class MissingPackages
     /// <summary>Of the packages that begin like the namespace, the one that has most parts in common with it.</summary>
     private static PackageUse? Declaring(string imported, List<PackageUse> lacking)
     {
-        if (IsOfAspNet(imported))
-        {
-            return lacking.Find(package => IsOfAspNet(package.Name));
-        }
-
         return lacking.Where(package => $"{imported}.".StartsWith($"{package.Name}.", StringComparison.OrdinalIgnoreCase)
             || package.Name.StartsWith($"{imported}.", StringComparison.OrdinalIgnoreCase)).MaxBy(package => package.Name.Length);
     }

@@ -11,19 +11,20 @@ internal static class ProgramChoice
 {
     private const string File = "Playground.slnLaunch";
 
-    /// <returns>All programs, unless the profile names some of them.</returns>
+    /// <returns>Those that the profile names. Otherwise all programs that are no tests, or else all tests.</returns>
     /// <exception cref="BadInput">The profile cannot be read.</exception>
     public static List<ProgramProject> Among(List<ProgramProject> programs, Dictionary<string, string> files)
     {
+        var usual = programs.TrueForAll(program => program.IsTest) ? programs : programs.FindAll(program => !program.IsTest);
         if (!files.TryGetValue(File, out var text))
         {
-            return programs;
+            return usual;
         }
 
         try
         {
             var paths = JsonNode.Parse(text)?[0]?["Projects"]?.AsArray().Select(project => $"{project?["Path"]}").ToList() ?? [];
-            return programs.FindAll(program => paths.Contains(program.Path)) is [_, ..] chosen ? chosen : programs;
+            return programs.FindAll(program => paths.Contains(program.Path)) is [_, ..] chosen ? chosen : usual;
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or ArgumentException)
         {

@@ -149,7 +149,8 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
         var source = string.Join(
             '\n', projects.SelectMany(project => project.Sources.Select(path => files[path]).Concat(UsingsOf(project, files))));
         var libraries = (hasAllLibraries ? ProgramLibraries.AllFor(source) : ProgramLibraries.NamedIn(source))
-            .Concat(_rareLibraries).Concat(ProgramLibraries.ExtrasIn(source)).Append(typeof(Waits).Assembly.GetName().Name!)
+            .Concat(_rareLibraries).Concat(ProgramLibraries.ExtrasIn(source)).Concat(TestProjects.LibrariesOf(projects, source))
+            .Append(typeof(Waits).Assembly.GetName().Name!).Distinct()
             .Select(name => inputs.ReferenceTo(name)).ToList();
         var result = new List<(ProgramProject Project, CSharpCompilation Compilation)>();
         foreach (var project in projects)
@@ -170,6 +171,7 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
             .Select(other => $"[assembly: System.Runtime.CompilerServices.InternalsVisibleTo(\"{other.AssemblyName}\")]"));
         generated = generated.Concat(all.Where(other => project.References.Contains(other.Path))
             .Select(other => $"[assembly: System.Reflection.AssemblyMetadata(\"{ProgramAssembly.ReferenceKey}\", \"{other.Name}\")]"));
+        generated = generated.Append(project.IsTest ? TestProjects.MainClass : "");
         var inProjectFile = ProjectFile.IsSource(project.Path) ? $"the usings of {project.Name}" : project.Path;
         return
         [

@@ -5,7 +5,7 @@ public static class ProgramLayout
 {
     private const int MaxProjects = 12;
 
-    /// <returns>The chosen programs and what they need. Each project comes after those that it refers to. Tests are left out.</returns>
+    /// <returns>The chosen programs and what they need. Each project comes after those that it refers to.</returns>
     /// <exception cref="BadInput">A project file cannot be read, or there are too many.</exception>
     public static List<ProgramProject> Of(Dictionary<string, string> files)
     {
@@ -32,13 +32,15 @@ public static class ProgramLayout
         var descriptions = sources.FindAll(path => Directives(files, path, "project").Any());
         var programFiles = files.Where(file => !descriptions.Contains(file.Key)).ToDictionary();
         var all = projectFiles.Select(path => new ProjectFile(path, programFiles)).ToList();
-        var projects = all.Where(file => !file.IsTest).Select(file => file.ToProject()).ToList();
+        var byKind = all.ToLookup(file => file.IsTest, file => file.ToProject());
+        var projects = byKind[false].ToList();
         var loose = sources.Except(descriptions).Except(projects.SelectMany(project => project.Sources))
             .Where(path => !all.Exists(file => file.Contains(path))).ToList();
         if (projectFiles.Count == 0 && loose.Count > 0)
         {
             var contents = files.Keys.Where(path => !ProjectFile.IsSource(path)).ToDictionary(path => path);
-            projects.Add(OfFiles("Program", loose, files) with { IsExecutable = true, Contents = contents, Copied = contents });
+            var program = OfFiles("Program", loose, files) with { IsExecutable = true, Contents = contents, Copied = contents };
+            projects.Add(TestProjects.AreOnlyTests([.. loose.Select(path => files[path])]) ? TestProjects.AsProgram(program) : program);
         }
         else
         {
@@ -50,6 +52,10 @@ public static class ProgramLayout
             var name = $"{Path.GetFileNameWithoutExtension(descriptions[0])}.Description";
             var references = projects.ConvertAll(project => project.Path);
             projects.Add(OfFiles(ProjectFile.ToName(name), descriptions, files) with { IsDescription = true, References = references });
+        }
+        else
+        {
+            projects.AddRange(byKind[true].Where(TestProjects.CanRun).Select(TestProjects.AsProgram));
         }
 
         return projects;

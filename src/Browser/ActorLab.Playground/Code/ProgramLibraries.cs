@@ -88,7 +88,7 @@ public static class ProgramLibraries
         (["AsyncEnumerable"], ["System.Linq.AsyncEnumerable"]),
         (["Dataflow"], ["System.Threading.Tasks.Dataflow"]),
         (["Queryable"], ["System.Linq.Queryable"]),
-        (["dynamic "], ["Microsoft.CSharp"]),
+        (["dynamic ", "<dynamic>"], ["Microsoft.CSharp"]),
         (["Compression"], ["System.IO.Compression"]),
         (["FileSystemWatcher"], ["System.IO.FileSystem.Watcher", "System.ComponentModel.Primitives"]),
         (["System.Data"], ["System.Data.Common"]),
@@ -151,8 +151,9 @@ public static class ProgramLibraries
         Extras.Where(library => source.Contains(library.Split('.')[0], StringComparison.Ordinal));
 
     /// <summary>Most packages have the name of their assembly.</summary>
-    public static bool Has(string package) => All.Concat(Extras).Contains(package, StringComparer.OrdinalIgnoreCase)
-        || package is "Serilog.Sinks.ColoredConsole" or "NETStandard.Library";
+    public static bool Has(string package) =>
+        All.Concat(Extras).Concat(TestProjects.Libraries).Contains(package, StringComparer.OrdinalIgnoreCase)
+        || package is "Serilog.Sinks.ColoredConsole" or "NETStandard.Library" or "xunit" or "xunit.v3" or WebUsings.Sdk;
 
     private static string[] OfAspNet(params string[] names) => Array.ConvertAll(names, name => $"{AspNet}.{name}");
 }

@@ -22,6 +22,9 @@ public sealed record ProgramProject(string Name, string Path)
     /// <summary>Whether it is only a <c>ClusterApp</c>, so that the program can run without it.</summary>
     public bool IsDescription { get; init; }
 
+    /// <summary>Whether it has xunit's tests, which makes it a program: see <see cref="TestProjects"/>.</summary>
+    public bool IsTest { get; init; }
+
     public List<string> Sources { get; init; } = [];
 
     /// <summary>The paths of the files in the folder where the program runs, by their names there.</summary>

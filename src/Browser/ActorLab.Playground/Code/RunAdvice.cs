@@ -10,7 +10,8 @@ internal static class RunAdvice
 
     /// <returns>Null for files without a project, and for a project that only Visual Studio's MSBuild can build.</returns>
     public static string? DotNetCommandOf(ProgramProject program) => !program.HasSdk ? null
-        : $"dotnet run --project {Quoted(program.Path)}{(program.ChosenFramework is { } name ? $" --framework {name}" : "")}";
+        : $"dotnet {(program.IsTest ? "test" : "run --project")} {Quoted(program.Path)}"
+            + (program.ChosenFramework is { } name ? $" --framework {name}" : "");
 
     /// <param name="needed">A program, and then the projects that it needs.</param>
     /// <param name="files">All of the reader's.</param>
@@ -31,7 +32,7 @@ internal static class RunAdvice
             || Regex.IsMatch(text, """provider\s*[=:]\s*[\\"]*cluster""", RegexOptions.IgnoreCase));
 
         // The lab's agent needs a recent Akka.NET, and the lab builds one framework.
-        var suitsLab = hasCluster && program.ChosenFramework is null
+        var suitsLab = hasCluster && program is { ChosenFramework: null, IsTest: false }
             && !needed.Exists(project => project.Packages.Exists(OlderAkka.IsOlder));
         return $"{(suitsLab ? $"lab up --app {Quoted(program.Path)}" : command)} runs the program on processes";
     }

@@ -76,7 +76,7 @@ export class Assistant {
 
   /** Of the packs that few programs need, those whose libraries some code has named. */
   get addedPacks() {
-    return ["extras", "web"].filter(pack => this.#engine.packs.has(pack));
+    return ["extras", "web", "tests"].filter(pack => this.#engine.packs.has(pack));
   }
 
   /** @param {Work} work */
