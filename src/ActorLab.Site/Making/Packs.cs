@@ -147,6 +147,8 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
     private static JsonArray EntryOf(SiteFile file) => new(
         file.Name, file.Bytes.Length, file.Tables.ToJson(table => new JsonArray(table.Start, table.Rows, table.Width, table.DeltaColumns)));
 
-    private static byte[] ForBrowser(Inputs inputs, string name) =>
-        UnreadParts.Clear(WithRoles.Contains(name) ? LineMarks.Add(inputs.Read(name), inputs.Read) : inputs.Read(name));
+    private static byte[] ForBrowser(Inputs inputs, string name) => UnreadParts.Clear(
+        WithRoles.Contains(name) ? LineMarks.Add(inputs.Read(name), inputs.Read)
+        : name == WebExceptionPatch.Library ? WebExceptionPatch.From(inputs)
+        : inputs.Read(name));
 }

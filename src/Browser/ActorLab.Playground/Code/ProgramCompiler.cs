@@ -70,8 +70,15 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
         return (new Compiled([.. built.Select(emitted => emitted.Prepared)]),
         [
             .. OfDescription(projects, failed), .. reasons.SelectMany(reason => AsLeftOut(reason.Program, reason.Mistakes)), .. notes,
-            .. sockets.OfType<Mistake>().Take(1), .. StandIns.WarningsFor(files),
+            .. sockets.OfType<Mistake>().Take(1), .. StandIns.WarningsFor(InUse(projects, files)),
         ]);
+    }
+
+    /// <summary>Without the sources of tests, and of programs that were not chosen.</summary>
+    private static Dictionary<string, string> InUse(List<ProgramProject> projects, Dictionary<string, string> files)
+    {
+        var used = projects.SelectMany(project => project.Sources.Concat(project.Resources.Values).Concat(project.Copied.Values));
+        return files.ExceptBy(files.Keys.Where(ProjectFile.IsSource).Except(used), file => file.Key).ToDictionary();
     }
 
     private static IEnumerable<Mistake> AsLeftOut(ProgramProject program, List<Mistake> reasons) => reasons
@@ -143,7 +150,7 @@ public sealed class ProgramCompiler(CompilerInputs inputs, Func<string, byte[]> 
             throw new BadInput("None of these files is a program: add a Program.cs, or a project with <OutputType>Exe</OutputType>.");
         }
 
-        files = StandIns.AddTo(projects, files);
+        files = StandIns.AddTo(projects, InUse(projects, files));
 
         // All projects get the same libraries, so that the compiler reads each of those only once.
         var source = string.Join(

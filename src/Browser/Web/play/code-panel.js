@@ -32,7 +32,7 @@ export class CodePanel extends HTMLElement {
   #actions = make("div", { class: "buttons" }, this.runButton, this.#reset);
   status = make("p", { class: "hint", role: "status" });
   results = make("ol", { class: "results scroll" });
-  choice = new ProgramChoice(files => this.putFiles(files, "Other programs chosen"));
+  choice = new ProgramChoice((files, shown) => this.putFiles(files, "Other programs chosen", shown ?? undefined));
   /** @type {Work | undefined} */
   work;
   /** @type {import("./work.js").Edits} The changed files that the engine runs. */

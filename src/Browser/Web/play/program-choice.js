@@ -15,7 +15,7 @@ export class ProgramChoice {
   programs = [];
   #choose;
 
-  /** @param {(files: Record<string, string>) => void} choose Gets the file that has the new choice. */
+  /** @param {(files: Record<string, string>, shown?: string) => void} choose Gets the file with the choice, and a source to show. */
   constructor(choose) {
     this.#choose = choose;
   }
@@ -24,9 +24,11 @@ export class ProgramChoice {
   show(programs) {
     if (JSON.stringify(programs) === JSON.stringify(this.programs)) return;
     const focused = [...this.element.querySelectorAll("input")].find(box => box === document.activeElement)?.value;
+    const { scrollTop } = this.element;
     this.programs = programs;
     put(this.element, programs.length > 1 && [make("b", {}, "Programs:"), programs.map(program => this.#rowOf(program))]);
     [...this.element.querySelectorAll("input")].find(box => box.value === focused)?.focus();
+    this.element.scrollTop = scrollTop;
   }
 
   /** @param {Program} program */
@@ -46,6 +48,7 @@ export class ProgramChoice {
 
   /** @param {string[]} paths */
   #run(paths) {
-    this.#choose({ [FILE]: profileOf(paths) });
+    const only = paths.length === 1 ? this.programs.find(({ path }) => path === paths[0]) : undefined;
+    this.#choose({ [FILE]: profileOf(paths) }, only?.source);
   }
 }

@@ -8,7 +8,8 @@
  * @typedef {{holds?: boolean, sentence: string, way: string[], values: string[]}} Answer What the checker found.
  * @typedef {{file: string, line: number, column: number, endLine: number, endColumn: number, text: string, isWarning?: boolean,
  *   isOfTab?: boolean, id?: string}} Mistake
- * @typedef {{name: string, path: string, command?: string, isChosen: boolean, isLeftOut: boolean}} Program A project that can be started.
+ * @typedef {{name: string, path: string, source?: string, command?: string, isChosen: boolean, isLeftOut: boolean}} Program
+ *   A project that can be started, with the file to show for it.
  * @typedef {NonNullable<import("../run/requests.js").Use["kind"]>} CodeKind
  * @typedef {{kind: CodeKind, assembly: string, task?: string, packs?: string[]}} Compiled
  *

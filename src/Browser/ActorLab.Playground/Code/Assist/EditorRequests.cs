@@ -60,7 +60,7 @@ internal sealed class EditorRequests(Func<string, byte[]> read)
         }
         catch (BadInput refusal) when (programs.Count > 1)
         {
-            result = (null, [Mistake.At("", 1, refusal.Message) with { IsOfTab = true }]);
+            result = (null, [Mistake.At("", 1, $"{refusal.Message} Choose what runs under “Programs”.") with { IsOfTab = true }]);
         }
 
         return new JsonObject
@@ -71,6 +71,7 @@ internal sealed class EditorRequests(Func<string, byte[]> read)
             {
                 ["name"] = programs.Count(other => other.Name == program.Name) > 1 ? program.Path : program.Name,
                 ["path"] = program.Path,
+                ["source"] = program.Sources.MaxBy(path => path.EndsWith("Program.cs", StringComparison.Ordinal)),
                 ["command"] = RunAdvice.DotNetCommandOf(program),
                 ["isChosen"] = chosen.Contains(program),
                 ["isLeftOut"] = _compiler.Programs.LeftOut.Exists(project => project.Path == program.Path),
