@@ -15,7 +15,7 @@ internal sealed class Inputs
         var libraries = Directory.GetFiles(Browser("lib/net11.0"), "*.dll")
             .Where(path => !Path.GetFileName(path).StartsWith("Microsoft.VisualBasic", StringComparison.Ordinal));
         Framework = [Path.Combine(Native, "System.Private.CoreLib.dll"), .. libraries.Order()];
-        WebFolder = Path.Combine(_values["web"].First(), "runtimes", "linux-x64", "lib", "net11.0");
+        WebFolder = Path.Combine(_values["web"].First(), "runtimes", "linux-x64", "lib", "net10.0");
         foreach (var path in Framework.Concat(_values["library"]).Concat(Directory.GetFiles(WebFolder, "*.dll")))
         {
             _assemblies.TryAdd(Path.GetFileNameWithoutExtension(path), path);

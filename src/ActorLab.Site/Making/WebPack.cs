@@ -44,6 +44,7 @@ internal static class WebPack
         using var module = ModuleDefinition.ReadModule(new MemoryStream(file.Bytes), new ReaderParameters { AssemblyResolver = resolver });
         module.Attributes = ModuleAttributes.ILOnly;
         module.Architecture = TargetArchitecture.I386;
+        module.Assembly.Name.Version = typeof(object).Assembly.GetName().Version; // The engine is compiled against that one.
         using var portable = new MemoryStream();
         module.Write(portable);
         return file with { Bytes = portable.ToArray() };

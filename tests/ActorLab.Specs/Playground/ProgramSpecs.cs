@@ -25,6 +25,10 @@ public sealed class ProgramSpecs
     public Task A_project_is_built_and_started_with_its_own_settings() => Play("project-settings");
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "CI")]
+    public Task A_blocked_actor_a_web_application_and_tests_run() => Play("blocked-actor", "web-application", "tests-with-a-kit");
+
+    [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
     public Task Each_program_does_what_it_would_do_as_a_process() =>
         Play([.. new DirectoryInfo(ProgramsFolder).GetDirectories().Select(folder => folder.Name).Order()]);
