@@ -23,8 +23,8 @@ public sealed partial class PrivateMemberTests
         "Descriptions", "ShapeRules", "FormText", "MethodRunner", "Mutant", "HookSwitch", "ObjectText", "Holders",
         "GlimpseReader", "BehaviourNames", "MessageClass", "LoadedProgram", "ApplicationCode",
 
-        // The classes that rewriting adds, and the accessors that it implements.
-        "Holder", "StaticFieldRewriter",
+        // The classes and fields that rewriting adds, and the accessors that it implements.
+        "Holder", "StaticFieldRewriter", "WebExceptionPatch",
     ];
 
     [Fact]

@@ -53,7 +53,8 @@ export function downloadWork(work, name, programs, hocon) {
     ? "Your Settings are in bank.hocon. As in a link, it has only these keys that take effect here, with secrets masked:"
     : "Your Settings are not in these files. To keep them, give them to the program with AddHocon, or in its own HOCON:";
   download(`${name}.zip`, zipOf(files));
-  openSheet("Run it on your machine", make("p", {}, `Unpack ${name}.zip. ${commands.length > 0 ? "With the .NET 11 SDK, run in its folder:" : ""}`),
-    commands.length > 0 && make("pre", {}, commands.map(([command, what]) => what ? `${command.padEnd(width)}   # ${what}` : command).join("\n")),
+  const lines = commands.map(([command, what]) => what ? `${command.padEnd(width)}   # ${what}` : command).join("\n");
+  openSheet("Run it on your machine", make("p", {}, `Unpack ${name}.zip. ${lines && "With the .NET 11 SDK, run in its folder:"}`),
+    lines !== "" && make("pre", {}, lines),
     advice && make("p", {}, advice), hocon ? [make("p", { class: "warn" }, ofSettings), make("pre", {}, hocon)] : undefined);
 }

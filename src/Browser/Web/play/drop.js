@@ -139,7 +139,8 @@ function placeOf(name, paths) {
   const projects = paths.filter(path => path.endsWith(".csproj"));
   if (namesakes.length === 1) return namesakes[0];
   if (namesakes.length > 1 || projects.length > 1) {
-    throw new Error(`The page cannot tell which project ${shorten(name, 60)} is for: paste its text into the editor, or drop the whole folder.`);
+    throw new Error(`The page cannot tell which project ${shorten(name, 60)} is for: `
+      + "paste its text into the editor, or drop the whole folder.");
   }
   return `${projects[0]?.replace(/[^/]*$/, "") ?? ""}${/^launchSettings/i.test(name) ? "Properties/" : ""}${name}`;
 }
@@ -151,7 +152,7 @@ function placeOf(name, paths) {
  */
 export async function readSettings(items, work) {
   const { texts, left } = await readTexts(await entriesOf(items));
-  if (left.secret.length > 0 || texts.length === 0) throw new Error("Nothing was changed, because the page never reads files that hold secrets.");
+  if (left.secret.length > 0 || texts.length === 0) throw new Error("Nothing was changed: the page never reads files of secrets.");
   const files = Object.fromEntries(texts.map(([name, text]) => [placeOf(name, Object.keys(work.files)), text]));
   const all = { ...work.files, ...files };
   if (Object.keys(files).some(path => Object.hasOwn(work.unlisted, path))) throw new Error("Paste the bank's settings under Settings.");
