@@ -84,6 +84,11 @@ public class ProgramApplication : IPageApplication
     public JsonObject ToSpec(ClusterRun run, PageRequest.Spec request)
     {
         var played = (ProgramRun)run.Cluster.Application;
+        if (played.WhyNoSpec is { } reason)
+        {
+            throw new BadInput(reason);
+        }
+
         var printed = played.IsArrangedByLab ? null : new PrintedRuns(run, cluster => [.. ((ProgramRun)cluster.Application).Processes]);
         return ProgramSpec.Answer(run, ProgramFor(run.Setup), printed, request);
     }

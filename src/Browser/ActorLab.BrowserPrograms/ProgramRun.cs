@@ -82,6 +82,13 @@ internal sealed class ProgramRun : IApplicationRun
     /// <summary>Whether each node is one process of a cluster with the lab's addresses, as in a simulation.</summary>
     public bool IsArrangedByLab => _settings.HasLabAddresses && _cluster.Nodes.All(node => node.Host is null);
 
+    /// <summary>Null if a saved spec would do what this run has done.</summary>
+    public string? WhyNoSpec =>
+        _program.HasTests ? "These are tests already: Download gives their files."
+        : _program.IsWeb && !IsArrangedByLab ? "A spec cannot repeat the requests to this web application: use Download and lab play."
+        : _settings.LacksSeeds && !_hasJoined ? "A simulation would give these nodes seed nodes: join them first, or name some."
+        : null;
+
     public IEnumerable<ProgramProcess> Processes => _processes.Values;
 
     public string? Ending =>

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Runtime.Loader;
 using System.Text;
@@ -42,7 +43,9 @@ public static partial class OwnAssemblies
 
     public static string? AssemblyQualifiedName(object type) => WithoutNumbers(((Type)type).AssemblyQualifiedName);
 
-    private static string? WithoutNumbers(string? name) => name is null ? null : Number().Replace(name, "");
+    [return: NotNullIfNotNull(nameof(text))]
+    public static string? WithoutNumbers(string? text) =>
+        text?.Contains("-Your", StringComparison.Ordinal) == true ? Number().Replace(text, "") : text;
 
     [GeneratedRegex(@"-Your\d{8}Actors")]
     private static partial Regex Number();

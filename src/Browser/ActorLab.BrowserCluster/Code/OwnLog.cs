@@ -131,7 +131,7 @@ public sealed class OwnLog : TextWriter
     {
         _newest = null;
         _untaken++;
-        _lines.Enqueue(new AkkaLogLine(Reported.Now, node, level, SafeText.Shorten(text, MaxLength)));
+        _lines.Enqueue(new AkkaLogLine(Reported.Now, node, level, SafeText.Shorten(OwnAssemblies.WithoutNumbers(text), MaxLength)));
         if (_lines.Count > MaxKept)
         {
             _lines.Dequeue();

@@ -43,7 +43,7 @@ internal static class ProcessHooks
     public static string GetCurrentFolder(string folder) => Process?.Folder ?? folder;
 
     [Hook("System.AppContext", "get_BaseDirectory()", IsAfter = true)]
-    public static string GetBaseFolder(string folder) => Process is null ? folder : $"{Process.Folder}/";
+    public static string GetBaseFolder(string folder) => Process is null ? folder : $"{Process.OutputFolder}/";
 
     [Hook("System.Reflection.Assembly", "GetEntryAssembly()", IsAfter = true)]
     public static Assembly? GetEntryAssembly(Assembly? assembly) => Process?.Start.Program ?? assembly;
@@ -51,7 +51,7 @@ internal static class ProcessHooks
     /// <summary>Programs find their files by it, and a description names its programs by it.</summary>
     [Hook("System.Reflection.RuntimeAssembly", "get_Location()", IsAfter = true)]
     public static string GetLocation(string location, Assembly assembly) => LoadedProgram.Current?.Assemblies.Contains(assembly) == true
-        ? $"{Process?.Folder ?? NodeFolder.Of("lab")}/{LoadedProgram.NameOf(assembly)}.dll"
+        ? $"{Process?.OutputFolder ?? NodeFolder.Of("lab")}/{LoadedProgram.NameOf(assembly)}.dll"
         : location;
 
     /// <summary>Reads the node's <c>App.config</c>, which may have Akka's settings. .NET would keep the first that it read.</summary>

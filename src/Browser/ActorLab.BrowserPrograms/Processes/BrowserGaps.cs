@@ -29,7 +29,7 @@ internal static class BrowserGaps
     private static bool IsGap(Exception error) => error switch
     {
         PlatformNotSupportedException or CultureNotFoundException or TimeZoneNotFoundException => true,
-        DllNotFoundException or EntryPointNotFoundException => true,
+        DllNotFoundException or EntryPointNotFoundException or InvalidProgramException => true,
         CryptographicException => error.Message.Contains("is not a known hash algorithm", StringComparison.Ordinal),
         FileNotFoundException => error.Message.StartsWith("Could not load file or assembly", StringComparison.Ordinal),
 

@@ -83,14 +83,14 @@ internal static class SpecProject
         var packages = program.OfLooseFiles!.GetReferencedAssemblies().Select(library => library.Name!.Split('.') switch
         {
             ["Akka" or "Serilog" or "Autofac" or "Bogus" or "FluentAssertions", ..] => (library.Name, library.Version!.ToString(3)),
-            ["Microsoft", "Extensions", ..] => ("Microsoft.Extensions.Hosting", Environment.Version.ToString(3)),
+            ["Microsoft", "Extensions", ..] when !program.IsWeb => ("Microsoft.Extensions.Hosting", Environment.Version.ToString(3)),
             ["ActorLab", "Agent"] => ("ActorLab", SavedSpec.PackageVersion),
             _ => default((string Name, string Version)?),
         });
         var references = packages.OfType<(string Name, string Version)>().Distinct().Order()
             .Select(package => $"""<PackageReference Include="{package.Name}" Version="{package.Version}" />""");
         return $"""
-            <Project Sdk="Microsoft.NET.Sdk">
+            <Project Sdk="{(program.IsWeb ? WebUsings.Sdk : "Microsoft.NET.Sdk")}">
               <PropertyGroup>
                 <TargetFramework>net11.0</TargetFramework>
                 <OutputType>Exe</OutputType>

@@ -11,6 +11,8 @@ const PROJECT_ADVICE = "Several files need a project first: put a .csproj beside
 const FRAMEWORK_ADVICE = "dotnet run cannot build a project of .NET Framework: open it in Visual Studio.";
 const PACKAGE_ADVICE = "First name its packages at the top of the file, in lines such as “#:package Akka@1.5.*”, "
   + "and add the line “#:property PublishAot=false”.";
+const WEB_ADVICE = " A web application also needs the line “#:sdk Microsoft.NET.Sdk.Web”.";
+const TEST_ADVICE = "Tests need a project first: put these files into a project of xunit that has Akka.NET's test kit, and run dotnet test.";
 
 /** @param {string} path */
 const quoted = path => /^[\w./-]+$/.test(path) ? path : `"${path}"`;
@@ -27,6 +29,8 @@ function commandsFor(files, compiled) {
     .filter(path => /Exe\s*<\/OutputType>|Sdk\.(Web|Worker)/i.test(files[path]) && !/Test\.Sdk|xunit/.test(files[path]))
     .map(path => ({ path, command: /<Project[^>]*Sdk=/.test(files[path]) ? `dotnet run --project ${quoted(path)}` : undefined }));
   const hasCluster = paths.some(path => /WithClustering|ProviderSelection\.Cluster|ClusterActorRefProvider|provider\s*[=:]\s*[\\"]*cluster/i.test(files[path]));
+  const hasText = (/** @type {RegExp} */ pattern) => sources.some(path => pattern.test(files[path]));
+  if (projects.length === 0 && hasText(/\[(Fact|Theory)\b/)) return { commands: [], advice: TEST_ADVICE };
   if (projects.length === 0 && sources.length > 1) return { commands: [["dotnet run", ""]], advice: PROJECT_ADVICE };
   const commands = projects.length > 0
     ? programs.flatMap(({ command }) => command ? [[command, hasCluster ? "one node, without the lab" : ""]] : [])
@@ -36,7 +40,7 @@ function commandsFor(files, compiled) {
   if (hasCluster && app) commands.push([`lab up --app ${quoted(app)}`, "processes, with a console for faults"]);
   if (hasCluster && app) commands.push([`lab simulate --app ${quoted(app)} --runs 20`, "simulation, with random faults"]);
   const lacksPackages = projects.length === 0 && !/^#:package /m.test(files[sources[0]] ?? "");
-  return { commands, advice: lacksPackages ? PACKAGE_ADVICE : undefined };
+  return { commands, advice: lacksPackages ? PACKAGE_ADVICE + (hasText(/WebApplication\./) ? WEB_ADVICE : "") : undefined };
 }
 
 /**

@@ -177,7 +177,8 @@ export class CodePanel extends HTMLElement {
   #whatRuns() {
     const { play, akka } = this.backend.frame ?? {};
     if (!this.runsWhatIsShown) return "It was changed while it compiled. Press Run again.";
-    if (akka && play?.ending) return play.exitCode === 0 ? "The program has run to its end." : "The run has ended early. Your text is kept.";
+    const hasExited = typeof play?.exitCode === "number";
+    if (akka && play?.ending) return hasExited ? "The program has run to its end." : "The run has ended early. Your text is kept.";
     const isOfLab = !this.work?.isChanged && this.work?.folder.kind !== "own" && this.work?.folder.kind !== "exercise";
     return isOfLab ? "The lab's own version runs." : "Your version runs.";
   }
