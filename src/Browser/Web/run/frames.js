@@ -90,8 +90,8 @@
  * @typedef {{actors: ShownActor[], hops: ShownHop[], troubles: RecordLine[], caption?: string, isStep: boolean, moves: MessageMove[],
  *   trail?: TrailFrame, open?: OpenActor, remark?: string}} ActorsFrame
  * @typedef {{node?: string, part: string, name: string, text: string, detail?: string}} HeldValue
- * @typedef {{replaced: string[], reading: string[], clients: "none" | "waiting" | "sending" | "finishing" | "finished",
- *   typedHop?: number}} ProgramFrame
+ * @typedef {{replaced: string[], reading: string[], clients: "none" | "waiting" | "sending" | "finishing" | "finished", typedHop?: number,
+ *   canJoin: boolean, forms?: RequestForm[]}} ProgramFrame
  * @typedef {{node?: string, path: string, value: string, line: number, key: string}} HoconSetting
  * @typedef {{key: string, line: number, kind: "overridden" | "unknown" | "foreign" | "doubtful", reason: string}} IgnoredSetting
  * @typedef {{answered: number, lost: number, outageSeconds: number, summary?: string}} RequestTotals
