@@ -32,7 +32,6 @@ public class ProgramApplication : IPageApplication
             ProgramProcess.Current?.Start is { } start ? [start.Program.Location, .. start.Manifest.Arguments] : null;
         Waits.NextLine = () => ProgramProcess.Current!.NextLine();
         Waits.RunningProcess = () => ProgramProcess.Current!;
-        TestProjects.Run = () => ProgramProcess.Current!.RunTests();
         Waits.Threads = new LoopThreads();
     }
 

@@ -27,6 +27,9 @@ internal sealed class ProgramRun : IApplicationRun
     /// <summary>The newest of each node that has a process of its own.</summary>
     private readonly OrderedDictionary<string, ProgramProcess> _processes = [];
 
+    /// <summary>By node.</summary>
+    private readonly OrderedDictionary<string, TestRun> _tests = [];
+
     private RunFinding? _crash;
     private bool _hasJoined;
 
@@ -52,7 +55,8 @@ internal sealed class ProgramRun : IApplicationRun
             Tuning = Lesson.Tuning;
         }
 
-        Web = program.IsWeb ? new TabWeb(cluster, _processes) : null;
+        WebHooks.Web = Web = program.IsWeb ? new TabWeb(cluster, _processes) : null;
+        TestProjects.Run = RunTests;
         Clients = program.Manifest is null ? null : new DescribedClients(cluster, program, Users, ProcessOf, () => _crash);
     }
 
@@ -104,7 +108,7 @@ internal sealed class ProgramRun : IApplicationRun
 
     private string? Crash => Processes.Select(process => process.Crash).FirstOrDefault(crash => crash is not null);
 
-    private List<RunFinding> TestResults => [.. Processes.SelectMany(process => process.Tests?.Results ?? [])];
+    private List<RunFinding> TestResults => [.. _tests.Values.SelectMany(tests => tests.Results)];
 
     private bool HasCluster => _cluster.Nodes.Any(node => node.Membership is not null) || _settings.HasLabAddresses;
 
@@ -197,6 +201,13 @@ internal sealed class ProgramRun : IApplicationRun
 
     private List<RunningNode> Joiners() => !_settings.LacksSeeds ? []
         : [.. _cluster.Nodes.Where(node => node is { Life: NodeState.Running, Membership.IsTerminated: false } && !IsMember(node))];
+
+    private Task<int> RunTests()
+    {
+        var process = ProgramProcess.Current!;
+        var tests = _tests[process.Name] = new TestRun(process.Start.Program, process.Name, Log);
+        return tests.Run();
+    }
 
     private string Explain(List<RunningNode> living, string[] reading)
     {

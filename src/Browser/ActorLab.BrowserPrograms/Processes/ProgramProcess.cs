@@ -82,11 +82,6 @@ internal sealed class ProgramProcess
 
     public OwnLog Log => _log;
 
-    /// <summary>Null unless it is that of a test project, and has begun.</summary>
-    public TestRun? Tests { get; private set; }
-
-    public TabWeb? Web => ((ProgramRun)_cluster.Application).Web;
-
     /// <summary>Its actor systems, each with the node that shows it.</summary>
     public List<(RunningNode Node, ExtendedActorSystem System)> Systems { get; } = [];
 
@@ -126,12 +121,6 @@ internal sealed class ProgramProcess
         _log.Flush(Name);
         _cluster.End(_node, isOrderly: true);
         throw new OperationCanceledException($"{Name} has exited.");
-    }
-
-    public Task<int> RunTests()
-    {
-        Tests = new TestRun(Start.Program, Name, _log);
-        return Tests.Run();
     }
 
     public Task<string?> NextLine()

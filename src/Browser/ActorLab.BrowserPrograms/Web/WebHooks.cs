@@ -9,6 +9,9 @@ internal static class WebHooks
     private const string Http = "System.Net.Http";
     private const int MaxRedirects = 50;
 
+    /// <summary>Of the newest run; null unless that is of a web application.</summary>
+    public static TabWeb? Web { get; set; }
+
     /// <summary>Its parameters are objects, so that other programs do not load their types.</summary>
     [Hook($"{Http}.HttpClientHandler", "SendAsync(HttpRequestMessage,CancellationToken)", Http)]
     public static object Send(object handler, object request, CancellationToken cancellationToken) =>
@@ -17,7 +20,7 @@ internal static class WebHooks
     private static async Task<HttpResponseMessage> SendAndFollow(
         HttpClientHandler handler, HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        var web = ProgramProcess.Current?.Web ?? throw TabWeb.Unreachable(request.RequestUri!);
+        var web = Web ?? throw TabWeb.Unreachable(request.RequestUri!);
         for (var redirects = 0; ; redirects++)
         {
             var response = await web.Fetch(request, cancellationToken).ConfigureAwait(false);

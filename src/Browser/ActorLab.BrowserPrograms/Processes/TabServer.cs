@@ -14,7 +14,7 @@ namespace ActorLab.BrowserPrograms;
 
 /// <summary>
 /// The web server of one process. A browser has no sockets, so ASP.NET Core's own server for tests takes Kestrel's place, and all above it
-/// is the program's. <see cref="TabWeb"/> brings it the requests of the reader and of the program's <see cref="HttpClient"/>s.
+/// is the program's. <c>TabWeb</c> brings it the requests of the reader and of the program's <see cref="HttpClient"/>s.
 /// </summary>
 internal sealed class TabServer
 {
