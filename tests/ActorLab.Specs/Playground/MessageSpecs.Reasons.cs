@@ -75,7 +75,8 @@ public sealed partial class MessageSpecs
         Assert.True(
             Regex.IsMatch(life, "(?s)Clerk starts on n1.*sets total to 2 .*sets total to 5 .*throws DivideByZero.*Clerk restarts on n1, "
                 + @"because the guardian's OneForOneStrategy \(akka.actor.guardian-supervisor-strategy\) has decided on Restart"
-                + ".*sets total to 4 .*temp stops on n1, because the OneForOneStrategy of its supervisor agency has decided on Stop"),
+                + ".*sets total to 0 on n1, as it restarts.*sets total to 4 "
+                + ".*temp stops on n1, because the OneForOneStrategy of its supervisor agency has decided on Stop"),
             life);
 
         string LineOf(string mark)

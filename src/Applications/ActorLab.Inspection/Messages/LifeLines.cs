@@ -47,6 +47,14 @@ public static class LifeLines
             yield return (step, $"{HopWords.PredicateOf(told)} on {node}{HopWords.LineIn(step)}");
         }
 
+        // A new instance does not have what messages gave to an earlier one.
+        var changed = lives.Of(life.Start.Actor.Title()).TakeWhile(other => other != life).SelectMany(other => other.Changes);
+        var begins = life.Start.What == HopEvent.Restarted ? "restarts" : "starts";
+        foreach (var (field, value) in life.FirstFields.IntersectBy(changed.Select(change => change.Field), first => first.Key))
+        {
+            yield return (life.Start, $"sets {field} to {value} on {node}, as it {begins}");
+        }
+
         foreach (var (step, field, value) in life.Changes)
         {
             var cause = step.Hop is { } hop ? $", for {HopWords.LabelOf(hop)} from {HopWords.SenderOf(hop, step.Actor)}" : "";
