@@ -18,12 +18,17 @@ internal sealed class CallLines
             return new(file, statement.StartLine);
         }
 
-        var name = new Regex($@"\b{Regex.Escape(called.Name)}\s*[(<]");
+        var name = $@"\b{Regex.Escape(called.Name)}\s*";
         var lines = Read(file).Index().Skip(statement.StartLine - 1).Take(statement.EndLine - statement.StartLine + 1)
-            .Where(line => name.IsMatch(line.Item)).ToList();
+            .Where(line => Regex.IsMatch(line.Item, $"{name}[(<]")).ToList();
         if (lines.Count > 1 && called is GenericInstanceMethod { GenericArguments: [var type, ..] })
         {
             lines.RemoveAll(line => !line.Item.Contains(type.Name, StringComparison.Ordinal));
+            if (lines.Count > 1)
+            {
+                // The line that makes one actor's Props often names the classes of others, to look them up.
+                lines.RemoveAll(line => !Regex.IsMatch(line.Item, $@"{name}(<|\(.*\bnew\s+)([\w.]+\.)?{Regex.Escape(type.Name)}\b"));
+            }
         }
 
         return new(file, lines is [var only] ? only.Index + 1 : statement.StartLine);
