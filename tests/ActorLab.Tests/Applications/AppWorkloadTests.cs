@@ -34,5 +34,15 @@ public sealed class AppWorkloadTests
         Assert.Equal(["any page", "any"], asked);
     }
 
+    [Fact]
+    public void With_a_check_of_each_call_the_number_of_a_call_and_the_next_one_are_free_as_its_keys()
+    {
+        WorkloadManifest[] kinds = [new("pay", WorkloadKind.Operation) { HasCheckedCalls = true }, new("ask", WorkloadKind.Operation)];
+        var workload = new AppWorkload(new Application("app", new AppRequest([]), [new("app.dll", 1, [], [], [])]) { Workloads = kinds });
+        var calls = Enumerable.Range(0, 4).Select(number => workload.Next(workload.Clients[0], number, number, 1));
+
+        Assert.Equal([102, 104, 106, 108], calls.Select(call => ((OperationOrder)call.Request.Body!).Value));
+    }
+
     private static string NameOf(Call call) => ((OperationOrder)call.Request.Body!).Workload;
 }

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 
 namespace ActorLab.Agent;
@@ -7,10 +6,9 @@ namespace ActorLab.Agent;
 /// <param name="operation">Its name.</param>
 /// <param name="read">Gets the number of a call.</param>
 /// <param name="holds">Whether an answer is right.</param>
-internal sealed class CallCheck<T>(string operation, Func<AppNode, long, Task<T>> read, Func<T, bool> holds)
+/// <param name="condition">The code of that test. Of a long answer, the members that it names are shown.</param>
+internal sealed class CallCheck<T>(string operation, Func<AppNode, long, Task<T>> read, Func<T, bool> holds, string condition = "")
 {
-    private const int MaxAnswerBytes = 200;
-
     /// <summary>Each read may start an entity, and hundreds of those in a row would outlast the check's time.</summary>
     private const int MaxAtOnce = 8;
 
@@ -38,32 +36,15 @@ internal sealed class CallCheck<T>(string operation, Func<AppNode, long, Task<T>
         return calls.Length == 0 ? new NoEvidence($"No call of {operation} counts, so there was nothing to check.") : null;
     }
 
-    /// <summary>It cuts between two values, because the lab could not recognise half a secret and mask it.</summary>
-    private static string BeginningOf(string json)
-    {
-        var bytes = Encoding.UTF8.GetBytes(json);
-        if (bytes.Length <= MaxAnswerBytes)
-        {
-            return json;
-        }
-
-        var reader = new Utf8JsonReader(bytes.AsSpan(0, MaxAnswerBytes), isFinalBlock: false, state: default);
-        var length = 0L;
-        while (reader.Read())
-        {
-            length = reader.BytesConsumed;
-        }
-
-        return $"{Encoding.UTF8.GetString(bytes, 0, (int)length)}…";
-    }
-
     private async Task<string?> MistakeOf(AppNode node, long number)
     {
         try
         {
             var answer = await read(node, number);
             _hasReadAny = true;
-            return holds(answer) ? null : $"the answer stays {BeginningOf(AgentJson.Write(answer))}.";
+            return holds(answer)
+                ? null
+                : $"the answer stays {AnswerExcerpt.Of(JsonSerializer.SerializeToNode<object?>(answer, AgentJson.Options), condition)}.";
         }
         catch (Exception error) when (error is HttpRequestException or TimeoutException or Akka.Actor.AskTimeoutException && _hasReadAny)
         {

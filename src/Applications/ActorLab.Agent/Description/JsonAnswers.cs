@@ -19,7 +19,11 @@ public static class JsonAnswers
     public static int Length(this JsonNode? answer, string path = "") => (AnswerLeaves.At(answer, path) as JsonArray)?.Count ?? 0;
 
     /// <summary>How often the most frequent item of a list occurs; 0 for no items. Items that differ in times or GUIDs are equal.</summary>
-    public static int Repeats(this JsonNode? answer, string path = "") => (AnswerLeaves.At(answer, path) as JsonArray ?? [])
-        .CountBy(item => AnswerLeaves.WithoutGuids(string.Join('\n', AnswerLeaves.Of(item)))).Select(same => same.Value)
-        .DefaultIfEmpty().Max();
+    public static int Repeats(this JsonNode? answer, string path = "") =>
+        MostFrequent(AnswerLeaves.At(answer, path) as JsonArray ?? []).Count;
+
+    /// <summary>Each occurrence of the item that a list has most often.</summary>
+    internal static List<JsonNode?> MostFrequent(JsonArray items) =>
+        items.GroupBy(item => AnswerLeaves.WithoutGuids(string.Join('\n', AnswerLeaves.Of(item))), (_, same) => same.ToList())
+            .MaxBy(same => same.Count) ?? [];
 }

@@ -283,10 +283,13 @@ public sealed class AppWorkload(Application application) : IWorkload
                 : Plain(client, workload.Name, "dequeue", key),
             WorkloadKind.Bank when reads > 3 => Transfer(client, workload, dice),
             WorkloadKind.Linearizable => Plain(client, workload.Name, "call", key, dice.Next()),
-            WorkloadKind.Operation => Own(client, workload.Name, unique),
+            WorkloadKind.Operation => Own(client, workload.Name, CallNumberOf(unique)),
             _ => Read(client, workload, key, isFinal: false),
         };
     }
+
+    /// <summary>A checked call's number is its key, so a verdict and the data agree: see <see cref="ClusterApp.Eventually"/>.</summary>
+    private long CallNumberOf(long unique) => _drawn.Exists(one => one.HasCheckedCalls) ? (2 * unique) + 100 : unique;
 
     /// <summary>Calls an operation of the description's own, with a number that no other call has.</summary>
     public Call Own(Address client, string name, long number)

@@ -14,8 +14,6 @@ namespace ActorLab.Applications;
 /// <param name="limit">How long the cluster may take to be whole again, and an answer to come back.</param>
 public sealed class CrashTrial(IRunNodes nodes, AppWorkload workload, RunClients clients, TimeSpan limit)
 {
-    private const int MaxAnswerLetters = 200;
-
     private static readonly TimeSpan Poll = TimeSpan.FromSeconds(2);
 
     /// <summary>What is only replicated in memory needs some rounds of gossip before the next node may lose it.</summary>
@@ -61,7 +59,9 @@ public sealed class CrashTrial(IRunNodes nodes, AppWorkload workload, RunClients
 
     private static string KeyOf(LastingAnswer check, int code) => $"key {Array.IndexOf(check.Reads, code) + 1}";
 
-    private static string Shown(JsonNode? answer) => Secrets.Shorten(answer?.ToJsonString() ?? "nothing", MaxAnswerLetters);
+    private static string Shown(JsonNode? answer, JsonNode? other) => answer is null
+        ? "nothing"
+        : Secrets.Hide(AnswerExcerpt.Of(answer, string.Join(' ', AnswerLeaves.Differences(answer, other)), other));
 
     private Seq<RunFinding> Undecided(string why) =>
         [.. _checks.Select(check => new RunFinding(check.Claim, Basis.Clients, VerdictKind.Undecided, why))];
@@ -145,8 +145,9 @@ public sealed class CrashTrial(IRunNodes nodes, AppWorkload workload, RunClients
     private static RunFinding Failure(LastingAnswer check, int code, JsonNode? earlier, HistoryOperation read)
     {
         var key = check.Reads.Length == 1 ? "" : $" for {KeyOf(check, code)}";
-        var later = read.Outcome == Outcome.Ok ? $"stays {Shown(AnswerOf(read))}." : $"does not come: {read.Reason}";
-        var sentence = $"The answer{key} was {Shown(earlier)} when all was quiet. After each node has crashed once, it {later}";
+        var answer = read.Outcome == Outcome.Ok ? AnswerOf(read) : null;
+        var later = read.Outcome == Outcome.Ok ? $"stays {Shown(answer, earlier)}." : $"does not come: {read.Reason}";
+        var sentence = $"The answer{key} was {Shown(earlier, answer)} when all was quiet. After each node has crashed once, it {later}";
         return new(check.Claim, Basis.Clients, VerdictKind.Violated, sentence) { At = read.CompletedAt, Example = read };
     }
 }

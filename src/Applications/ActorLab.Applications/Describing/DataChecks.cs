@@ -25,13 +25,17 @@ public static partial class DataChecks
     /// <summary>What the statements may use in the description, each with the lines that declare it.</summary>
     private static readonly (string Name, string[] Lines)[] Helpers =
     [
-        ("NewKey", ["private static int NewKey(long n) => 2 * (int)n + 100;"]),
+        ("NewKey",
+        [
+            "// With checks of each call, the calls get even numbers from 100 on. So no other call has this key, or the next one.",
+            "private static int NewKey(long n) => (int)n;",
+        ]),
         ("BusyKey", ["private const int BusyKey = 1;"]),
         ("Repeatedly",
         [
             "// Sending such a request twice in a row changed nothing. A client may also repeat it before the first has an answer.",
             "private static async Task<int> Repeatedly(long n, Func<Task<int>> send) =>",
-            "    n % 2 == 0 ? await send() : (await Task.WhenAll(send(), send())).Min();",
+            "    n % 4 == 0 ? await send() : (await Task.WhenAll(send(), send())).Min();",
         ]),
     ];
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ActorLab.Agent;
 
 namespace ActorLab.Tests.Applications.Describing;
@@ -30,6 +31,26 @@ public sealed class CallCheckTests
         var check = new CallCheck<string[]>("order", (_, _) => Task.FromResult(answer), _ => false);
 
         Assert.Equal($"After order 1, the answer stays [\"{answer[0]}\"….", await check.Run(null!, Calls));
+    }
+
+    [Theory]
+    [InlineData("""answer.to.Number("sum") <= 2""", """{"to":{"sum":4}}""")]
+    [InlineData("""answer.to.Repeats("items") <= 1 && answer.to.Number("sum") <= 2""", """{"to":{"sum":4,"items":[99,99]}}""")]
+    public async Task Of_a_long_answer_the_part_that_the_condition_reads_is_shown(string condition, string part)
+    {
+        var account = JsonNode.Parse($$"""{"items":[{{string.Join(',', Enumerable.Range(0, 100))}},99],"sum":4}""");
+        var check = new CallCheck<object>("order", (_, _) => Task.FromResult<object>(new { to = account }), _ => false, condition);
+
+        Assert.Equal($"After order 1, the answer stays {part} (in part).", await check.Run(null!, Calls));
+    }
+
+    [Fact]
+    public void Of_a_long_list_the_items_that_another_answer_lacks_are_shown()
+    {
+        var before = new JsonObject { ["items"] = new JsonArray([.. Enumerable.Range(0, 100)]) };
+        var after = new JsonObject { ["items"] = new JsonArray([.. Enumerable.Range(0, 99)]) };
+
+        Assert.Equal("""{"items":[99]} (in part)""", AnswerExcerpt.Of(before, "items[]", after));
     }
 
     private static Task<int> Failing() => Task.FromException<int>(new HttpRequestException("The status was 500."));

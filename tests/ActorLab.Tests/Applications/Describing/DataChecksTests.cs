@@ -26,6 +26,10 @@ public sealed class DataChecksTests
     }
 
     [Fact]
+    public void A_new_key_is_the_number_by_which_a_verdict_names_the_call() => Assert.Contains(
+        "private static int NewKey(long n) => (int)n;", DataChecks.HelpersOf([new("order", ["node.Send(NewKey(n))"])]).Single());
+
+    [Fact]
     public void What_differs_between_keys_or_counts_attempts_is_left_out()
     {
         var lines = LinesFor(key => [null, $$"""{"number":{{key}},"attempts":1,"at":"2031-01-01T00:00:0{{key}}Z"}"""]);
