@@ -22,6 +22,7 @@ internal sealed class RunRecording(bool isFull)
     private readonly Dictionary<(string From, string To, ulong Hash), Queue<RunEvent>> _inFlight = [];
     private readonly List<SqlTransaction> _transactions = [];
     private string _aim = "";
+    private bool _isHealed;
 
     public event Action<LogLine>? Logged;
 
@@ -112,7 +113,8 @@ internal sealed class RunRecording(bool isFull)
         }
         else if (told.Kind == AgentEventKind.Killed)
         {
-            Note(node, TraceKind.Note, $"{node} is about to be killed {told.Text}");
+            var late = _isHealed ? ", because that write began before the faults ended" : "";
+            Note(node, _isHealed ? TraceKind.Fault : TraceKind.Note, $"{node} is about to be killed {told.Text}{late}");
         }
     }
 
@@ -123,6 +125,7 @@ internal sealed class RunRecording(bool isFull)
     /// <param name="action">Null for one that changes nothing.</param>
     public void Strikes(FaultAction? action)
     {
+        _isHealed &= action is not FaultAction.CrashAtWrite;
         var clause = action switch
         {
             FaultAction.Cut cut => CutWords.Of(cut.Links),
@@ -154,6 +157,7 @@ internal sealed class RunRecording(bool isFull)
 
     public void Heals(bool isAnyInForce)
     {
+        _isHealed = true;
         if (isAnyInForce)
         {
             Add(new(TraceRing.Now, "", TraceKind.Fault, "all faults end") { IsInStory = true, Cuts = [] });
