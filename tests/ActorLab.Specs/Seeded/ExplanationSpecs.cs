@@ -19,8 +19,8 @@ public sealed class ExplanationSpecs : IDisposable
         Assert.Matches(
             $@"why +For post (\d+), Depot stored Shipped {{ Parcel = \1 }} twice {LineOf("stores")}; without the fault, once", why);
         Assert.Matches(
-            $@"(?s)journal of n1 is slow.*tells Depot: Ship (\d+) {LineOf("asks")}[^\n]*has asked the journal"
-                + $@".*gets Overdue \1 from its timer {LineOf("sets its timer")}, and tells Depot: Ship \1",
+            $@"(?s)journal of n1 is slow.*tells Depot: Ship (\d+) {LineOf("asks")}[^\n]*a write of Depot: .*has asked the journal"
+                + $@".*gets Overdue \1 {LineOf("asks again")} from its timer {LineOf("sets its timer")}, and tells Depot: Ship \1",
             why);
     }
 
@@ -60,6 +60,14 @@ public sealed class ExplanationSpecs : IDisposable
         var why = await Explain("EveryParcelShips", """{"do": "plugin", "node": "n1", "trouble": "rejectedWrites"}""");
 
         Assert.Matches(@"After post (\d+), the answer stays false.\n +why +For post \1, Depot never stored Shipped[^\n]*\n(?! +why)", why);
+    }
+
+    [Fact]
+    public async Task An_actor_that_a_failed_write_has_stopped_for_good_is_named()
+    {
+        var why = await Explain("AlwaysComplains", """{"do": "journal", "node": "n1", "fails": true}""");
+
+        Assert.Matches("(?s)Depot on n1 hears that the write has failed.*Depot has ended on n1, and nothing starts it again", why);
     }
 
     public void Dispose() => _here.Dispose();

@@ -65,7 +65,7 @@ public sealed partial class MessageRecorder
         foreach (var posted in actor.Waiting.Concat(keeps ? actor.Kept : []).Where(posted => posted.Hop.Is(HopTraits.Own)))
         {
             var where = posted.IsStashed ? "stash" : actor.Waiting.Contains(posted) ? "mailbox" : "buffer";
-            Write(HopEvent.Lost, actor.Place, posted.Hop, $"{actor.Place.Name} has stopped with it in its {where}{WhyStopped(actor)}");
+            Write(HopEvent.Lost, actor.Place, posted.Hop, $"{actor.Place.Title()} has stopped with it in its {where}{WhyStopped(actor)}");
         }
 
         if (actor.Kind != PlaceKind.Plumbing)

@@ -14,7 +14,15 @@ internal enum ClueRank
 /// <param name="Rank">Decides whether there is room for it.</param>
 /// <param name="Row">The line.</param>
 /// <param name="Turn">The first item of the turn that it tells; null for any other line.</param>
-internal sealed record Clue(ClueRank Rank, StoryRow Row, TraceItem? Turn = null);
+internal sealed record Clue(ClueRank Rank, StoryRow Row, TraceItem? Turn = null)
+{
+    /// <summary>The later turns that its line counts as repetitions.</summary>
+    public IReadOnlyList<TraceItem> Repetitions { get; init; } = [];
+
+    /// <summary>Whether another line counts this turn already, and says all that this one says.</summary>
+    public bool IsFoldedInto(Clue other) =>
+        other.Repetitions.Contains(Turn) && other.Row.Text.StartsWith(Row.Text, StringComparison.Ordinal);
+}
 
 /// <summary>A place where the user's actors do something other than they do without faults.</summary>
 /// <param name="Owner">The class of the actor, or the method.</param>

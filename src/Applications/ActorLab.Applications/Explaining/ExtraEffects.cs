@@ -106,8 +106,9 @@ internal sealed class ExtraEffects(CauseGraph graph, RunEffects effects, EffectC
             where item.Sent is not null && item.At >= sending.At && item.At < at && graph.ChainOf(item).Contains(sending)
             let clause = fates.MishapOf(item.Sent!)
             where clause is not null
-            let needsSubject = item != sending && !item.Sent!.Is(HopTraits.Write)
-            select needsSubject ? $"{item.Actor} has sent {TurnRows.LabelOf(item.Sent!)}, but {clause}" : clause;
+            select item == sending ? clause
+                : item.Sent!.Is(HopTraits.Write) ? $"the work is held up at a write of {item.Actor}: {clause}"
+                : $"{item.Actor} has sent {TurnRows.LabelOf(item.Sent!)}, but {clause}";
         return stuck.FirstOrDefault() is { } reason ? $"at {StoryRow.TimeOf(at)}, {reason}" : null;
     }
 }

@@ -71,7 +71,8 @@ internal sealed class FailureOpening
     private static List<StoryRow> InOrder(List<Clue> clues)
     {
         List<StoryRow> rows = [];
-        var ordered = clues.OrderBy(clue => clue.Row.At).ThenBy(clue => clue.Turn?.StepsSoFar).ThenBy(clue => clue.Row.IsFault);
+        var ordered = clues.Where(clue => clue.Rank == ClueRank.Decisive || !clues.Exists(clue.IsFoldedInto))
+            .OrderBy(clue => clue.Row.At).ThenBy(clue => clue.Turn?.StepsSoFar).ThenBy(clue => clue.Row.IsFault);
         foreach (var row in ordered.Select(clue => clue.Row))
         {
             if (rows is [.., { IsFault: true, IsMarked: false } last] && row is { IsFault: true, IsMarked: false })
@@ -194,7 +195,7 @@ internal sealed class FailureOpening
     private IEnumerable<Clue> CluesOf(List<StoryRow> trace)
     {
         var faults = trace.Where(row => row.IsFault).Select(row => new Clue(ClueRank.Decisive, row));
-        var others = trace.Where(row => !row.IsFault).Reverse().DistinctBy(KindOf).ToList();
+        var others = trace.Where(row => !row.IsFault && !IsOvercome(row)).Reverse().DistinctBy(KindOf).ToList();
         return _headlines.Count > 0 ? faults : faults
             .Concat(others.Where(row => row.IsMishap).Reverse().Take(MaxLastRows).Select(row => ClueOf(ClueRank.Cause, row)))
             .Concat(others.Take(MaxLastRows).Select(row => ClueOf(ClueRank.Context, row)))
@@ -205,6 +206,11 @@ internal sealed class FailureOpening
             ? (line, item.Act?.Kind, row.IsMishap)
             : (row.At, row.Text);
     }
+
+    /// <summary>On its own, a failed recovery reads like the end of an actor that has in fact recovered since.</summary>
+    private bool IsOvercome(StoryRow row) =>
+        row.Action?.Items is [{ Taken.Journal.Outcome: Agent.JournalOutcome.RecoveryFailed } failed, ..]
+        && _graph.Items.Any(item => CauseGraph.IsRecovery(item) && item.Actor == failed.Actor && item.At > failed.At);
 
     /// <summary>The trace's own line of a stop says whether anything starts that actor again.</summary>
     private Clue ClueOf(ClueRank rank, StoryRow row) =>

@@ -28,8 +28,7 @@ internal sealed class TurnRows(CauseGraph graph)
         var items = ToldItemsOf(turn);
         var clauses = items.Take(MaxClauses).Select(ClauseOf).Concat(ChangesOf(turn)).ToList();
         var last = clauses.Count > 1 ? $", and {clauses[^1]}" : clauses[^1];
-        var mishap = items.Select(MishapOf).FirstOrDefault(clause => clause is not null);
-        var end = (remark ?? mishap) is { } clause ? $"; {clause}" : "";
+        var end = (remark ?? FirstMishapOf(turn)) is { } clause ? $"; {clause}" : "";
         var text = $"{TraceRows.SubjectOf(turn)} on {turn.Node} {string.Join(", ", clauses.SkipLast(1))}{last}{end}";
         return new Clue(rank, new StoryRow(turn.At, text) { Sources = [.. items.SelectMany(SourcesOf)], IsMishap = HasMishap(turn) }, turn);
     }
@@ -49,28 +48,36 @@ internal sealed class TurnRows(CauseGraph graph)
             [_, var second] => $"; and again at {StoryRow.TimeOf(second.At)}",
             _ => $"; {alike.Count - 1:N0} more like it until {StoryRow.TimeOf(alike[^1].At)}",
         };
-        return clue with { Row = clue.Row with { Text = clue.Row.Text + others } };
+        if (alike.DistinctBy(FirstMishapOf).Count() > 1)
+        {
+            others += alike.Count == 2 ? ", with another outcome" : ", not all with this outcome";
+        }
+
+        return clue with { Row = clue.Row with { Text = clue.Row.Text + others }, Repetitions = alike[1..] };
     }
 
     public bool HasMishap(TraceItem turn) => graph.ItemsOf(turn).Any(item => MishapOf(item) is not null || TraceRows.HasFailed(item));
 
     /// <summary>One item without its subject, and with its lines of code.</summary>
-    public string ClauseOf(TraceItem item) => PredicateOf(item) + StoryRow.TextOf(SourcesOf(item));
+    public string ClauseOf(TraceItem item) => item.Taken?.Is(HopTraits.Timer) == true
+        ? $"gets {LabelOf(item.Taken)}{StoryRow.TextOf(item.Sources)} from its timer{StoryRow.TextOf(TimerLineOf(item))}"
+        : PredicateOf(item) + StoryRow.TextOf(item.Sources);
 
-    /// <summary>Where a timer was set says more than the handler of its message.</summary>
-    public IReadOnlyList<SourceLine> SourcesOf(TraceItem item) =>
-        item.Taken is { } hop && graph.Trace.Fates.TimerLineOf(hop) is var (file, line) ? [new SourceLine(file, line)] : item.Sources;
+    /// <summary>The mistake may be in the handler of a timer's message, or where the timer was set.</summary>
+    public IReadOnlyList<SourceLine> SourcesOf(TraceItem item) => [.. item.Sources, .. TimerLineOf(item)];
 
     private static bool HasSecret(string text) => Secrets.Hide(text) != text;
 
     private static string PredicateOf(TraceItem item) => item switch
     {
         { Act: { } act } => CallWords.Of(act),
-        { Taken: { } hop } when hop.Is(HopTraits.Timer) => $"gets {LabelOf(hop)} from its timer",
         { Taken: { Journal.Outcome: JournalOutcome.Stored } hop } => $"hears that {Shortened(hop.Message.Text)} is stored",
         { Step: { Hop: { } hop } step } when HasSecret(hop.Message.Text) => Secrets.Shorten(HopWords.PredicateOf(step), 2 * MaxLetters),
         _ => Secrets.Shorten(HopWords.BriefPredicateOf(item.Step!), 2 * MaxLetters),
     };
+
+    private SourceLine[] TimerLineOf(TraceItem item) =>
+        item.Taken is { } hop && graph.Trace.Fates.TimerLineOf(hop) is var (file, line) ? [new SourceLine(file, line)] : [];
 
     /// <summary>That the journal has answered goes without saying.</summary>
     private List<TraceItem> ToldItemsOf(TraceItem turn) =>
@@ -80,6 +87,8 @@ internal sealed class TurnRows(CauseGraph graph)
     private IEnumerable<string> ChangesOf(TraceItem turn) => turn.Taken is { Journal: null } hop
         ? graph.Lives.ChangesBy(hop).Take(MaxChanges).Select(change => $"sets {change.Field} to {ValueOf(change.Field, change.Value)}")
         : [];
+
+    private string? FirstMishapOf(TraceItem turn) => ToldItemsOf(turn).Select(MishapOf).FirstOrDefault(clause => clause is not null);
 
     private string? MishapOf(TraceItem item) => item.Sent is { } hop ? graph.Trace.Fates.MishapOf(hop) : null;
 

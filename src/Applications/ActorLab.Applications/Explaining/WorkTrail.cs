@@ -39,7 +39,8 @@ internal sealed class WorkTrail(CauseGraph graph, RunEffects effects)
         }
 
         var sources = life.Start.Source is var (file, line) ? [new SourceLine(file, line)] : Array.Empty<SourceLine>();
-        var text = $"{actor} has ended on {life.Start.Actor.Node}, and nothing starts it again{StoryRow.TextOf(sources)}";
+        var doubt = graph.Trace.Record.IsWhole ? "" : " before the record is full";
+        var text = $"{actor} has ended on {life.Start.Actor.Node}, and nothing starts it again{doubt}{StoryRow.TextOf(sources)}";
         yield return new Clue(ClueRank.Cause, new StoryRow(end.At + 1, text) { Sources = sources });
     }
 
