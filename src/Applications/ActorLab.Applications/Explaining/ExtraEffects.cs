@@ -74,7 +74,7 @@ internal sealed class ExtraEffects(CauseGraph graph, RunEffects effects, EffectC
             yield return _rows.ClueOf(ClueRank.Cause, first, again is null ? null : HoldUpOf(first, again.At));
         }
 
-        foreach (var item in new[] { again, earlier ?? extra }.OfType<TraceItem>())
+        foreach (var item in new[] { again, earlier, extra }.OfType<TraceItem>())
         {
             yield return _rows.FoldedClueOf(ClueRank.Cause, item, origin.Items);
         }
