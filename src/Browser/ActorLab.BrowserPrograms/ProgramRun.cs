@@ -4,6 +4,7 @@ using ActorLab.Checking;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Inspection;
+using ActorLab.Playground;
 using ActorLab.Workbench;
 
 namespace ActorLab.BrowserPrograms;
