@@ -53,7 +53,7 @@ public sealed class EditorTests
     [Fact]
     public void An_unknown_namespace_may_be_a_missing_library_and_an_unknown_name_is_not()
     {
-        Assert.True(Ask("diagnose", $"using Microsoft.AspNetCore;\n{InActor("")}").Flag("mayLackLibrary"));
+        Assert.True(Ask("diagnose", $"using Microsoft.EntityFrameworkCore;\n{InActor("")}").Flag("mayLackLibrary"));
         Assert.False(Ask("diagnose", InActor("Missing();")).Flag("mayLackLibrary"));
     }
 
