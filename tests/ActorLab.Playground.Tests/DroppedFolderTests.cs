@@ -102,6 +102,7 @@ public sealed class DroppedFolderTests
 
     [Theory]
     [InlineData("try { } catch (System.Net.WebException) { }")]
+    [InlineData("using System.Web; HttpUtility.UrlEncode(\"a b\");")]
     [InlineData("_ = new System.Net.Mail.MailAddress(\"ann@example.com\"); _ = typeof(System.Transactions.TransactionScope);")]
     public void A_rarely_used_part_of_DotNet_compiles(string source)
     {

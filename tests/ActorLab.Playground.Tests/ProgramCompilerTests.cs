@@ -13,6 +13,8 @@ public sealed class ProgramCompilerTests
     [InlineData("Dapper", "using Dapper;\n" + Hello, "Line 4 of App.csproj needs Dapper,", "dotnet run --project App.csproj")]
     [InlineData("Npgsql", "using Npgsql;\n_ = \"provider = cluster\";", "Line 4 of App.csproj needs Npgsql,", "lab up --app App.csproj")]
     [InlineData("Npgsql", "using Akka.Cluster;\nusing Npgsql;\n" + Hello, "Line 4 of App.csproj needs Npgsql,", Local)]
+    [InlineData("Akka", Hello + "\npartial class Context : System.Text.Json.Serialization.JsonSerializerContext;",
+        "Line 2 of Program.cs needs the source generator of [JsonSerializable],", Local)]
     [InlineData("Petabridge.Cmd.Host", OwnPalette, "Line 4 of App.csproj needs Petabridge.Cmd.Host,", Local)]
     [InlineData("Akka", "\nMicrosoft.AspNetCore.Builder.WebApplication.CreateBuilder().Services.AddSignalR();",
         "Line 2 of Program.cs needs the part of ASP.NET Core with AddSignalR,", Local)]

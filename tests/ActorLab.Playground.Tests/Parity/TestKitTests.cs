@@ -45,6 +45,21 @@ public sealed class TestKitTests(PageProcess page) : IClassFixture<PageProcess>
     }
 
     [Fact]
+    public Task A_condition_that_never_holds_fails_and_an_async_void_test_does_not_pass() => Expect(
+        new()
+        {
+            ["Program.cs"] = """
+                public class Spec : Akka.TestKit.Xunit2.TestKit
+                {
+                    [Fact] public void Waits() => AwaitCondition(() => false);
+                    [Fact] public void Filters() => EventFilter.Error("never").ExpectOne(() => { });
+                    [Fact] public async void Forgets() { await Task.Delay(10); Assert.True(false); }
+                }
+                """,
+        },
+        "Spec.Waits: Violated", "Spec.Filters: Violated", "Spec.Forgets: NotJudged");
+
+    [Fact]
     public Task A_test_moves_the_time_of_its_own_scheduler() => Expect(
         new()
         {

@@ -116,6 +116,22 @@ public sealed class WebApplicationTests(PageProcess page) : IClassFixture<PagePr
         Assert.True(outcome.Printed is ["n1 3", "n2 3", "n3 3"], outcome.Shown);
     }
 
+    [Fact]
+    public async Task A_request_may_be_what_creates_the_actor_system()
+    {
+        const string Program = """
+            var builder = WebApplication.CreateBuilder(args);
+            builder.Services.AddSingleton(_ => Akka.Actor.ActorSystem.Create("late"));
+            var app = builder.Build();
+            app.MapGet("/", (Akka.Actor.ActorSystem system) => system.Name);
+            app.Run();
+            """;
+
+        var outcome = await page.Play(TabRun.Of(new() { ["Program.cs"] = Program }, 5, new TypedLine(2, "request http GET /")));
+
+        Assert.Contains("n1 answers: 200 late", outcome.Shown, StringComparison.Ordinal);
+    }
+
     private static Dictionary<string, string> ServerAnd(string client) => new()
     {
         ["Server/Server.csproj"] = WebProject,

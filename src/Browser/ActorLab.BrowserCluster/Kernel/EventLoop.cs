@@ -14,6 +14,7 @@ namespace ActorLab.BrowserCluster;
 public sealed class EventLoop
 {
     private const int MaxStepsAtOnce = 500_000;
+    private const int ReadsOfSpin = 1_000;
     private const ulong HashPrime = 1_099_511_628_211;
 
     private readonly Queue<Work> _ready = new();
@@ -25,6 +26,7 @@ public sealed class EventLoop
     private long _now;
     private long _steps;
     private long _drawsInStep;
+    private long _readsInStep;
 
     /// <summary>Replaces the loop before it, which must not run again.</summary>
     public EventLoop(long seed)
@@ -67,6 +69,9 @@ public sealed class EventLoop
     /// <summary>Null for a run that the page shows.</summary>
     public RunVariation? Variation { get; init; }
 
+    /// <summary>Whether time passes for a step that keeps reading the clock. Akka's test kit does so when a limit is due.</summary>
+    public bool EndsSpins { get; set; }
+
     public long Steps => _steps;
 
     public TimeSpan Now => new(_now);
@@ -101,6 +106,17 @@ public sealed class EventLoop
         from timer in _timers.UnorderedItems
         where timer.Element.Owner == owner && timer.Element.Item is Alarm { IsOff: false }
         select ((Alarm)timer.Element.Item, new TimeSpan(timer.Priority - _now));
+
+    /// <summary>The time for .NET's clocks.</summary>
+    public TimeSpan ReadClock()
+    {
+        if (EndsSpins && ++_readsInStep % ReadsOfSpin == 0)
+        {
+            _now += TimeSpan.TicksPerMillisecond;
+        }
+
+        return Now;
+    }
 
     /// <summary>In a variation, work takes time.</summary>
     public void TakeTime() => _now += Variation?.Delay(Now).Ticks ?? 0;
@@ -248,6 +264,7 @@ public sealed class EventLoop
         Recorded.Cause = work.Owner == Driver ? 0 : work.Cause;
         _steps++;
         _drawsInStep = 0;
+        _readsInStep = 0;
         AddToTrace((ulong)_now);
         switch (work.Item)
         {

@@ -61,15 +61,15 @@ public static unsafe class LoopHooks
     public static void KeepTimer(object holder, ref byte timer) => TimeHooks.KeepTimer(holder, ref timer);
 
     [Hook("System.Diagnostics.Stopwatch", "GetTimestamp()")]
-    public static long Timestamp() => Loop.Now.Ticks * (Stopwatch.Frequency / TimeSpan.TicksPerSecond);
+    public static long Timestamp() => Loop.ReadClock().Ticks * (Stopwatch.Frequency / TimeSpan.TicksPerSecond);
 
     /// <summary>The run begins at the Unix epoch, so the times that nodes report are those of the page's clock.</summary>
     [Hook("System.DateTime", "get_UtcNow()")]
-    public static DateTime UtcNow() => DateTime.UnixEpoch + (Loop.Variation?.Date ?? TimeSpan.Zero) + Loop.Now;
+    public static DateTime UtcNow() => DateTime.UnixEpoch + (Loop.Variation?.Date ?? TimeSpan.Zero) + Loop.ReadClock();
 
     [Hook("System.Environment", "get_TickCount64()")]
     public static long TickCount64() =>
-        (Loop.Now.Ticks + (TimeSpan.TicksPerDay * (1 + (Loop.Variation?.Salt ?? 0)))) / TimeSpan.TicksPerMillisecond;
+        (Loop.ReadClock().Ticks + (TimeSpan.TicksPerDay * (1 + (Loop.Variation?.Salt ?? 0)))) / TimeSpan.TicksPerMillisecond;
 
     [Hook("System.Environment", "get_TickCount()")]
     public static int TickCount() => (int)TickCount64();
@@ -104,6 +104,7 @@ public static unsafe class LoopHooks
     [Hook("System.Threading.Thread", "Sleep(Int32)")]
     public static void Sleep(int millis)
     {
+        ArgumentOutOfRangeException.ThrowIfLessThan(millis, Timeout.Infinite, "millisecondsTimeout");
         if (millis is > 1 or Timeout.Infinite)
         {
             Loop.RunUntil(Loop.Now + TimeSpan.FromMilliseconds((uint)millis));

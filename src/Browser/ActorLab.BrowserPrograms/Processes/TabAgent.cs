@@ -8,8 +8,8 @@ namespace ActorLab.BrowserPrograms;
 internal sealed class TabAgent(RunningNode node, NodeStart start, LoadedProgram program)
     : NodeAgent(ConfigOf(node.Name, start, program), new LabStores(NodeFolder.Of(node.Name), node.Name))
 {
-    /// <summary>Until its actor system exists, it may still get one with a cluster.</summary>
-    public override bool HasCluster => System is null || System.Settings.HasCluster;
+    /// <summary>Until its actor system exists, it may still get one with a cluster. A web server may make that for a request.</summary>
+    public override bool HasCluster => System?.Settings.HasCluster ?? Server is null;
 
     public OperationRunner Operations => field ??= new OperationRunner(this);
 

@@ -18,11 +18,16 @@ internal sealed record TestCase(Type Class, MethodInfo Method, object?[] Argumen
     public string Name => $"{Class.Name}.{Method.Name}{(Arguments.Length == 0 ? "" : $"({string.Join(", ", Arguments)})")}";
 
     /// <summary>Null if it is to run.</summary>
-    public string? WhySkipped => FactOf(Method)!.GetType().GetProperty("Skip")!.GetValue(FactOf(Method)) as string
-        ?? (Method.IsGenericMethod || Arguments.Length > Method.GetParameters().Length
-            || Method.GetParameters().Skip(Arguments.Length).Any(parameter => !parameter.IsOptional)
-            ? "The tab cannot fill its parameters."
-            : null);
+    public string? WhySkipped => FactOf(Method)!.GetType().GetProperty("Skip")!.GetValue(FactOf(Method)) as string ?? Method switch
+    {
+        _ when Method.ReturnType == typeof(void) && Method.IsDefined(typeof(AsyncStateMachineAttribute)) =>
+            "The tab cannot see the end of an async void method: return a Task.",
+        { IsGenericMethod: true } => "The tab does not run generic tests.",
+        _ when Arguments.Length > Method.GetParameters().Length
+            || Method.GetParameters().Skip(Arguments.Length).Any(parameter => !parameter.IsOptional) =>
+            "No InlineData, MemberData or ClassData fits its parameters.",
+        _ => null,
+    };
 
     public static List<TestCase> AllIn(Assembly assembly) =>
     [

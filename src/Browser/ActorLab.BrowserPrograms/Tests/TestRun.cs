@@ -38,6 +38,7 @@ internal sealed class TestRun(Assembly assembly, string node, OwnLog log)
     /// <returns>The exit code.</returns>
     public async Task<int> Run()
     {
+        EventLoop.Current.EndsSpins = true;
         var tests = TestCase.AllIn(assembly);
         Results.AddRange(tests.Select(test => new RunFinding(test.Name, Basis.Nodes, VerdictKind.NotJudged, "It has not ended yet.")));
         foreach (var (index, test) in tests.Index())
@@ -123,6 +124,7 @@ internal sealed class TestRun(Assembly assembly, string node, OwnLog log)
         try
         {
             await Call(instance, "InitializeAsync");
+            EventLoop.Current.RunUntil(EventLoop.Current.Now); // Real threads would have started the kit's loggers by now.
             await test.Run(instance);
         }
         finally

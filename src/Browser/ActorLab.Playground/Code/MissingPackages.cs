@@ -83,6 +83,11 @@ internal static class MissingPackages
                 : null;
         }
 
+        if (error.Id == "CS0534" && error.GetMessage().Contains("JsonSerializerContext.", StringComparison.Ordinal))
+        {
+            return new PackageUse("the source generator of [JsonSerializable]", place.File, place.Line);
+        }
+
         if (!OfUnknownNames.Contains(error.Id))
         {
             return null;

@@ -76,6 +76,7 @@ public static class ProgramLibraries
         (["Channel"], ["System.Threading.Channels"]),
         (["Http"], ["System.Net.Http", "System.Net.Http.Json", "System.Net.Primitives"]),
         (["System.Net"], ["System.Net.Primitives", "System.Net.NameResolution", "System.Net.Sockets", "System.Net.NetworkInformation"]),
+        (["System.Web"], ["System.Web.HttpUtility"]),
         (["System.Xml"], ["System.Private.Xml", "System.Private.Xml.Linq", "System.Xml.ReaderWriter", "System.Xml.XDocument"]),
         (["System.Diagnostics"], ["System.Diagnostics.DiagnosticSource", "System.Diagnostics.Process", "System.Diagnostics.TraceSource"]),
         (["System.ComponentModel", "System.Timers"],
