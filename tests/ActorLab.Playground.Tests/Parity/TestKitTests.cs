@@ -45,7 +45,7 @@ public sealed class TestKitTests(PageProcess page) : IClassFixture<PageProcess>
     }
 
     [Fact]
-    public Task A_condition_that_never_holds_fails_and_an_async_void_test_does_not_pass() => Expect(
+    public Task A_test_that_runs_out_of_time_fails_and_an_async_void_test_does_not_pass() => Expect(
         new()
         {
             ["Program.cs"] = """
@@ -54,10 +54,11 @@ public sealed class TestKitTests(PageProcess page) : IClassFixture<PageProcess>
                     [Fact] public void Waits() => AwaitCondition(() => false);
                     [Fact] public void Filters() => EventFilter.Error("never").ExpectOne(() => { });
                     [Fact] public async void Forgets() { await Task.Delay(10); Assert.True(false); }
+                    [Fact(Timeout = 100)] public Task Dawdles() => Task.Delay(500);
                 }
                 """,
         },
-        "Spec.Waits: Violated", "Spec.Filters: Violated", "Spec.Forgets: NotJudged");
+        "Spec.Waits: Violated", "Spec.Filters: Violated", "Spec.Forgets: NotJudged", "Spec.Dawdles: Violated");
 
     [Fact]
     public Task A_test_moves_the_time_of_its_own_scheduler() => Expect(

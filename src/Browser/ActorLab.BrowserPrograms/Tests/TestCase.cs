@@ -40,8 +40,11 @@ internal sealed record TestCase(Type Class, MethodInfo Method, object?[] Argumen
     ];
 
     /// <param name="instance">Null for a static method.</param>
-    public Task Run(object? instance)
+    /// <exception cref="TimeoutException">It has taken longer than its attribute allows.</exception>
+    public async Task Run(object? instance)
     {
+        var millis = FactOf(Method)!.GetType().GetProperty(nameof(Timeout))!.GetValue(FactOf(Method)) as int?;
+        var limit = Task.Delay(millis > 0 ? millis.Value : Timeout.Infinite);
         var parameters = Method.GetParameters();
         var arguments = parameters.Select((parameter, index) => Arguments.ElementAtOrDefault(index) switch
         {
@@ -50,7 +53,13 @@ internal sealed record TestCase(Type Class, MethodInfo Method, object?[] Argumen
                 value.ToType(parameter.ParameterType, null),
             var value => value,
         });
-        return TaskOf(Method.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, [.. arguments], null));
+        var test = TaskOf(Method.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, [.. arguments], null));
+        if (await Task.WhenAny(limit, test) == limit)
+        {
+            throw new TimeoutException($"The test has taken more than its {millis} ms.");
+        }
+
+        await test;
     }
 
     public static Task TaskOf(object? result) => result is ValueTask task ? task.AsTask() : result as Task ?? Task.CompletedTask;
