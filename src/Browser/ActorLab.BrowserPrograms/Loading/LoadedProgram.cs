@@ -1,6 +1,4 @@
 using System.Reflection;
-using System.Reflection.Metadata;
-using System.Reflection.PortableExecutable;
 using ActorLab.Agent;
 using ActorLab.Console;
 using ActorLab.Core;
@@ -18,12 +16,12 @@ internal sealed record LoadedProgram
     public LoadedProgram(Compiled code)
         : this(OwnAssemblies.LoadAfresh(code.Assemblies))
     {
-        var calls = code.Assemblies.SelectMany(CallsIn).ToList();
+        var calls = code.Assemblies.SelectMany(ImageReferences.CallsIn).ToList();
         NeedsOwnAddresses = HasTests || calls.Exists(
             call => call is ("Cluster", "Join" or "JoinAsync" or "JoinSeedNodes" or "JoinSeedNodesAsync") or ("ClusterClient", _));
         DiscoversSeeds = calls.Exists(call => call.Member is "BootstrapFromDocker" or "WithClusterBootstrap");
         IsWeb = Uses(ProgramLibraries.AspNet);
-        UsesImmutableHashes = code.Assemblies.Any(NamesImmutableHashes);
+        UsesImmutableHashes = code.Assemblies.Any(ImageReferences.NamesImmutableHashes);
     }
 
     /// <inheritdoc cref="LoadedProgram(Compiled)"/>
@@ -110,27 +108,6 @@ internal sealed record LoadedProgram
     ];
 
     private static bool IsOfTests(Assembly assembly) => assembly.EntryPoint?.DeclaringType!.Name == TestProjects.MainType;
-
-    private static List<(string Type, string Member)> CallsIn(byte[] image)
-    {
-        using var file = new PEReader(new MemoryStream(image));
-        var metadata = file.GetMetadataReader();
-        return
-        [
-            .. from member in metadata.MemberReferences.Select(metadata.GetMemberReference)
-               where member.Parent.Kind == HandleKind.TypeReference
-               let type = metadata.GetTypeReference((TypeReferenceHandle)member.Parent)
-               select (metadata.GetString(type.Name), metadata.GetString(member.Name)),
-        ];
-    }
-
-    private static bool NamesImmutableHashes(byte[] image)
-    {
-        using var file = new PEReader(new MemoryStream(image));
-        var metadata = file.GetMetadataReader();
-        return metadata.TypeReferences.Select(metadata.GetTypeReference)
-            .Any(type => metadata.GetString(type.Name) is "ImmutableHashSet`1" or "ImmutableDictionary`2");
-    }
 
     private Type? FindDescription()
     {
