@@ -16,7 +16,9 @@ internal sealed class ActorGenerator(int seed)
         "Context.Stop(Self);", "Task.Run(() => ((IInternalActorRef)self).Stop()).Wait();", "Stash.UnstashAll();",
         "if (Seen.Add(m)) { Stash.Stash(); return; }", "if (Seen.Add(-m)) { throw new FormatException(); }",
         "Say(TaskScheduler.Current.GetType().Name);", "Say(Sender.Path.Name);",
-        "Say(Try(() => Task.Delay(1).ContinueWith(_ => Sender, TaskScheduler.Default).Result));",
+
+        // Result of the task itself might run it on this thread.
+        "Say(Try(() => Task.Run(() => Sender).WaitAsync(Long).Result));",
     ];
 
     /// <summary>Here <c>Load().Result</c> would be a deadlock, and whether a stop overtakes an await would be a race.</summary>
