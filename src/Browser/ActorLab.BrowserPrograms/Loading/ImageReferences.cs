@@ -3,7 +3,7 @@ using System.Reflection.PortableExecutable;
 
 namespace ActorLab.BrowserPrograms;
 
-/// <summary>What a compiled assembly refers to. No other class may name its library, which the bank's pack lacks.</summary>
+/// <summary>What a compiled assembly refers to. No other class may name its library, which the trimmed pack lacks.</summary>
 internal static class ImageReferences
 {
     public static List<(string Type, string Member)> CallsIn(byte[] image)
