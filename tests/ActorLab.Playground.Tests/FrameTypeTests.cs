@@ -44,7 +44,7 @@ public sealed class FrameTypeTests
         Type[] ofAkka =
         [
             typeof(AkkaFrame), typeof(BrowserCluster.SettingsReport), typeof(BrowserCluster.RunReport), typeof(BrowserCluster.SearchReport),
-            typeof(Lab.ProjectStatus),
+            typeof(BrowserCluster.SearchPlan), typeof(BrowserCluster.SeedTrial), typeof(Lab.ProjectStatus),
         ];
         _records.AddRange(ofAkka);
         text += TypedefsFrom(_records.Count - ofAkka.Length);

@@ -23,6 +23,7 @@ public sealed class PageProcess : IDisposable
     private string? _dotnet;
     private Process? _ofScripts;
     private Process? _ofPrograms;
+    private Process? _ofSearches;
 
     /// <summary>Only a browser's .NET refuses to wait.</summary>
     private static Type[] HookOwners => [.. ProgramHooks.Owners.Where(owner => owner != typeof(OneThreadHooks))];
@@ -48,6 +49,7 @@ public sealed class PageProcess : IDisposable
             {
                 nameof(GoalTrial) => JsonSerializer.Serialize(JsonSerializer.Deserialize<GoalTrial>(line)!.Run()),
                 nameof(TabRun) => JsonSerializer.Serialize(JsonSerializer.Deserialize<TabRun>(line)!.Play()),
+                nameof(TabSearch) => JsonSerializer.Serialize(JsonSerializer.Deserialize<TabSearch>(line)!.Run()),
                 _ => JsonSerializer.Serialize(JsonSerializer.Deserialize<ClusterScript>(line)!.Play()),
             });
         }
@@ -57,12 +59,16 @@ public sealed class PageProcess : IDisposable
     {
         End(_ofScripts);
         End(_ofPrograms);
+        End(_ofSearches);
         _folder.Delete(recursive: true);
     }
 
     internal Task<PlayedScript> Play(ClusterScript script) => Ask<PlayedScript>(_ofScripts ??= Start(nameof(ClusterScript)), $"{script}");
 
     internal Task<TabOutcome> Play(TabRun run) => Ask<TabOutcome>(_ofPrograms ??= Start(nameof(TabRun)), JsonSerializer.Serialize(run));
+
+    internal Task<TabFindings> Search(TabSearch search) =>
+        Ask<TabFindings>(_ofSearches ??= Start(nameof(TabSearch)), JsonSerializer.Serialize(search));
 
     /// <summary>Each trial has a process of its own, which frees the programs that it has loaded.</summary>
     internal async Task<GoalScore[]> Run(GoalTrial trial)

@@ -61,7 +61,7 @@ internal sealed class BugSearch(Action<string> progress, CancellationToken stopp
             {
                 while (!over.IsCancellationRequested)
                 {
-                    var line = $"{PlayedCommands.Storm} {Interlocked.Increment(ref lastSeed)}";
+                    var line = $"{LateStorm.Name} {Interlocked.Increment(ref lastSeed)}";
                     Count(line, EndAfter(line, moment, run, worker));
                 }
             }
@@ -133,46 +133,13 @@ internal sealed class BugSearch(Action<string> progress, CancellationToken stopp
         return copy.Branch[^1];
     }
 
-    /// <summary>Finds the first fault after which the same check breaks, and then the last one at which the storm can begin.</summary>
     private string Shrink(string whole, string check, ClusterMoment moment, ProjectRun run, WorkerLauncher launcher)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stopped);
         over.CancelAfter(ShrinkTime);
         using var worker = new PlayWorker(launcher, over.Token);
-        var shortest = whole;
         progress($"“{check}” is broken; leaving out the faults that this does not need");
-        try
-        {
-            // With all of its faults it is the run that has failed.
-            var until = 0;
-            while (!Breaks($"{whole} --until {until}"))
-            {
-                until++;
-            }
-
-            var skip = until - 1;
-            while (skip > 0 && !Breaks($"{whole} --skip {skip} --until {until}"))
-            {
-                skip--;
-            }
-        }
-        catch (OperationCanceledException) when (over.IsCancellationRequested)
-        {
-            // The shortest so far has failed too.
-        }
-
-        return shortest;
-
-        bool Breaks(string line)
-        {
-            var breaks = EndAfter(line, moment, run, worker).BrokenSince(moment)?.Name == check;
-            if (breaks)
-            {
-                shortest = line;
-            }
-
-            return breaks;
-        }
+        return LateStorm.Shrink(whole, line => EndAfter(line, moment, run, worker).BrokenSince(moment)?.Name == check);
     }
 
     private async Task<string?> Search(WorkerLauncher launcher, AppRequest app, int? nodes, string root)

@@ -39,6 +39,8 @@ public sealed class ClusterEngine(
         PageRequest.Spec spec => Application.ToSpec(Run, spec),
         PageRequest.Lesson lesson => Learn(lesson),
         ClusterPageRequest.Settings settings => Examine(settings.Hocon),
+        ClusterPageRequest.PlanSearch search => Application.PlanSearch(Run, search),
+        ClusterPageRequest.TrySeed trial => Application.Try(trial, report),
         _ => new RunRequests(Run).Answer(request),
     };
 

@@ -65,9 +65,10 @@ public class ProgramApplication : IPageApplication
             palettes.Add(new RequestCommands(() => Run().Web!).ToRoutes);
         }
 
+        var storm = new TabStorm(reach).Command;
         if (ProgramFor(setup).Manifest is not { } manifest)
         {
-            return palettes;
+            return _program.Uses("Akka.Cluster") ? [.. palettes, new(OperationPalettes.Client, "Check the run.", [storm])] : palettes;
         }
 
         if (_program.IsBank && setup.Lesson == LessonValues.Replicator)
@@ -77,7 +78,7 @@ public class ProgramApplication : IPageApplication
 
         var host = new TabOperations(reach);
         Command[] ofBank = _program.IsBank ? BankOperator.CommandsOver(new BankNodes(reach)) : [];
-        return new OperationPalettes(manifest.Workloads, manifest.Commands, host).AddTo(palettes, [host.Finish, .. ofBank]);
+        return new OperationPalettes(manifest.Workloads, manifest.Commands, host).AddTo(palettes, [host.Finish, storm, .. ofBank]);
     }
 
     public JsonObject ToSpec(ClusterRun run, PageRequest.Spec request)
@@ -91,6 +92,11 @@ public class ProgramApplication : IPageApplication
         var printed = played.IsArrangedByLab ? null : new PrintedRuns(run, cluster => [.. ((ProgramRun)cluster.Application).Processes]);
         return ProgramSpec.Answer(run, ProgramFor(run.Setup), printed, request);
     }
+
+    public SearchPlan PlanSearch(ClusterRun run, ClusterPageRequest.PlanSearch request) => SeedTrials.Plan(run, request.FromHere);
+
+    public SeedTrial Try(ClusterPageRequest.TrySeed request, Action<string> report) =>
+        new SeedTrials(this, ClusterSetup.Read(request.Setup), request.Plan, report).Try(request.Seed, request.Shrinks);
 
     private protected virtual LoadedProgram ProgramFor(ClusterSetup setup) => _program;
 }

@@ -56,7 +56,7 @@ internal sealed class ProgramRun : IApplicationRun
             Tuning = Lesson.Tuning;
         }
 
-        WebHooks.Web = Web = program.IsWeb ? new TabWeb(cluster, _processes) : null;
+        WebHooks.Web = Web = program.IsWeb ? new TabWeb(cluster, _processes, program) : null;
         TestProjects.Run = RunTests;
         Clients = program.Manifest is null ? null : new DescribedClients(cluster, program, Users, ProcessOf, () => _crash);
     }
@@ -82,6 +82,13 @@ internal sealed class ProgramRun : IApplicationRun
         set => _settings.Tuning = value;
     }
 
+    public TabNodes Nodes => field ??= new(_cluster, ProcessOf);
+
+    public bool HasTests => _program.HasTests;
+
+    /// <summary>Whether random faults may strike it. A scenario has its own, and other programs need not survive any.</summary>
+    public bool TakesStorms => _program.Manifest is { } manifest ? manifest.Demands.Scenario.Length == 0 : IsArrangedByLab;
+
     public bool HasClients => Clients is { HasWorkloads: true };
 
     /// <summary>Whether each node is one process of a cluster with the lab's addresses, as in a simulation.</summary>
@@ -90,6 +97,7 @@ internal sealed class ProgramRun : IApplicationRun
     /// <summary>Null if a saved spec would do what this run has done.</summary>
     public string? WhyNoSpec =>
         _program.HasTests ? "These are tests already: Download gives their files."
+        : _cluster.Loop.IsShuffled && !IsArrangedByLab ? "A spec runs on real threads, which cannot repeat this order of messages: use Share."
         : _program.IsWeb && !IsArrangedByLab ? "A spec cannot repeat the requests to this web application: use Download and lab play."
         : _settings.LacksSeeds && !_hasJoined ? "A simulation would give these nodes seed nodes: join them first, or name some."
         : null;
@@ -120,6 +128,7 @@ internal sealed class ProgramRun : IApplicationRun
         var waits = _program.Manifest is null && place < _program.Nodes.Count && !_processes.ContainsKey(node.Name);
         var process = new ProgramProcess(_cluster, node, _program, start, _settings, Log);
         _processes[node.Name] = process;
+        process.Agent.ServiceRequests = host => Web?.Services.GetValueOrDefault(host)?.Received.ToList();
         node.IsStandalone = !_settings.HasLabAddresses && !_program.IsBank;
         return async () =>
         {
@@ -166,6 +175,11 @@ internal sealed class ProgramRun : IApplicationRun
         _hasJoined = true;
         return member.Name;
     }
+
+    public Application ToApplication() => _program.ToApplication(_cluster);
+
+    /// <inheritdoc cref="EventLoop.Shuffle"/>
+    public void Shuffle(long seed) => _cluster.Loop.Shuffle(seed);
 
     public RunFinding[] Verdicts(long now)
     {

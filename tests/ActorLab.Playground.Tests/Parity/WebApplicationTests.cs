@@ -38,7 +38,7 @@ public sealed class WebApplicationTests(PageProcess page) : IClassFixture<PagePr
         }
         """;
 
-    private const string WebProject = """
+    internal const string WebProject = """
         <Project Sdk="Microsoft.NET.Sdk.Web">
           <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
         </Project>

@@ -22,7 +22,7 @@ public abstract partial class ClusterApp
     /// <summary>Not by their type, which a program without a host does not have.</summary>
     internal List<Delegate> Replacements { get; } = [];
 
-    internal List<ServiceHandler> Services { get; } = [];
+    public List<ServiceHandler> Services { get; } = [];
 
     /// <summary>Adds nodes that run a program. They are named n1, n2 and so on, in the order of these calls.</summary>
     /// <typeparam name="TProgram">Any public type of the program's own project.</typeparam>

@@ -28,7 +28,7 @@ public sealed class ServiceRequest
 /// <param name="Host">Its name, in lower case.</param>
 /// <param name="Listeners">Its ports, each with whether it speaks TLS.</param>
 /// <param name="Answer">See <see cref="ClusterApp.Service"/>.</param>
-internal sealed partial record ServiceHandler(string Host, (int Port, bool IsSecure)[] Listeners, Func<ServiceRequest, object?> Answer)
+public sealed partial record ServiceHandler(string Host, (int Port, bool IsSecure)[] Listeners, Func<ServiceRequest, object?> Answer)
 {
     /// <exception cref="ArgumentException">It is not the name of a host outside the application.</exception>
     public static ServiceHandler For(string address, Func<ServiceRequest, object?> answer)

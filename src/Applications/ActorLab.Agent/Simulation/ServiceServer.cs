@@ -32,37 +32,6 @@ internal sealed class ServiceServer(ServiceHandler service, ServiceChannel chann
         return app.StartAsync();
     }
 
-    private static async Task Respond(HttpResponse response, object? answer)
-    {
-        switch (answer)
-        {
-            case HttpStatusCode status:
-                response.StatusCode = (int)status;
-                break;
-            case byte[] bytes:
-                await response.Body.WriteAsync(bytes).ConfigureAwait(false);
-                break;
-            case string text:
-                response.ContentType = "text/plain; charset=utf-8";
-                await response.WriteAsync(text).ConfigureAwait(false);
-                break;
-            case HttpResponseMessage message:
-                response.StatusCode = (int)message.StatusCode;
-                foreach (var (name, values) in message.Headers.Concat(message.Content.Headers))
-                {
-                    response.Headers[name] = values.ToArray();
-                }
-
-                await message.Content.CopyToAsync(response.Body).ConfigureAwait(false);
-                break;
-            case not null:
-                await response.WriteAsJsonAsync(answer, answer.GetType(), AgentJson.Options).ConfigureAwait(false);
-                break;
-            default:
-                break; // an empty 200
-        }
-    }
-
     /// <summary>The work is done at once, so a client that gives up on a slow service has had its effect.</summary>
     private async Task Handle(HttpContext context)
     {
@@ -90,25 +59,14 @@ internal sealed class ServiceServer(ServiceHandler service, ServiceChannel chann
         }
 
         await Task.Delay(channel.Delay).ConfigureAwait(false);
-        await Respond(context.Response, answer).ConfigureAwait(false);
+        await ServiceAnswers.Write(context.Response, answer).ConfigureAwait(false);
     }
 
-    /// <summary>A handler may return a task, too.</summary>
     private async Task<object?> Answer(ServiceRequest request)
     {
         try
         {
-            var answer = service.Answer(request);
-            answer = answer?.GetType().GetMethod(nameof(ValueTask.AsTask), [])?.Invoke(answer, null) ?? answer;
-            if (answer is not Task task)
-            {
-                return answer;
-            }
-
-            await task.ConfigureAwait(false);
-            return task.GetType().GenericTypeArguments is [{ Name: not "VoidTaskResult" }, ..]
-                ? task.GetType().GetProperty(nameof(Task<>.Result))!.GetValue(task)
-                : null;
+            return await ServiceAnswers.Of(service, request).ConfigureAwait(false);
         }
         catch (Exception e) when (e is not ProcessEnded)
         {

@@ -10,6 +10,9 @@ namespace ActorLab.Applications;
 /// <summary>The lab's faults as they apply to an application, whose messages the lab sees only as packets.</summary>
 public static class AppFaults
 {
+    /// <summary>Sets the pace of faults for programs whose own time limits the lab cannot read.</summary>
+    public static readonly TimeSpan PatienceWithoutCluster = TimeSpan.FromSeconds(5);
+
     /// <summary>
     /// Faults go at the pace of the application's own cluster. About half of the cuts and pauses last long enough for its resolver to
     /// decide. A cluster needs several times that long to recover, so more frequent faults would leave it no time to serve.

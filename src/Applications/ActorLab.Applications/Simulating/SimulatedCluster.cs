@@ -17,9 +17,6 @@ internal sealed partial class SimulatedCluster
     /// <summary>Few programs can migrate an empty database on several nodes at once, so each may start this long alone.</summary>
     private static readonly TimeSpan HeadStart = TimeSpan.FromSeconds(8);
 
-    /// <summary>Sets the pace of faults for programs whose own time limits the lab cannot read.</summary>
-    public static readonly TimeSpan PatienceWithoutCluster = TimeSpan.FromSeconds(5);
-
     private readonly World _world = World.Current;
     private readonly OrderedDictionary<string, SimulatedNode> _nodes = [];
     private readonly Dictionary<string, (TimeSpan StartedAt, RestartBackoff Backoff)> _restarts = [];
@@ -134,7 +131,7 @@ internal sealed partial class SimulatedCluster
         _placesWithHost.UnionWith(Nodes.Where(node => node.HasHost).Select(node => node.Name));
         if (!Application.HasCluster)
         {
-            return PatienceWithoutCluster;
+            return AppFaults.PatienceWithoutCluster;
         }
 
         _ = KeepFounded();

@@ -11,7 +11,7 @@ internal sealed class StormJobs(JobRunner runner, Application application) : IJo
     /// <summary>Longer than a page keeps a run.</summary>
     private static readonly TimeSpan OpenEnd = TimeSpan.FromHours(6);
 
-    private TimeSpan _patience = SimulatedCluster.PatienceWithoutCluster;
+    private TimeSpan _patience = AppFaults.PatienceWithoutCluster;
     private bool? _hasJournal;
     private bool _hasUpgraded;
 

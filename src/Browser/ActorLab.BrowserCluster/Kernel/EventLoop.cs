@@ -22,6 +22,7 @@ public sealed class EventLoop
     private readonly PriorityQueue<Work, long> _timers = new();
     private readonly NestedWaits _waits = new();
     private readonly ulong _seed;
+    private ShuffledWork<Work>? _shuffled;
     private Dice _latencies;
     private long _now;
     private long _steps;
@@ -72,6 +73,9 @@ public sealed class EventLoop
     /// <summary>Whether time passes for a step that keeps reading the clock. Akka's test kit does so when a limit is due.</summary>
     public bool EndsSpins { get; set; }
 
+    /// <inheritdoc cref="Shuffle"/>
+    public bool IsShuffled => _shuffled is not null;
+
     public long Steps => _steps;
 
     public TimeSpan Now => new(_now);
@@ -91,11 +95,18 @@ public sealed class EventLoop
         {
             Arm(late, new Work(owner, work, Recorded.Cause));
         }
+        else if (_shuffled is not null && owner != Driver && Process != Driver)
+        {
+            _shuffled.Ready.Add(new Work(owner, work, Recorded.Cause));
+        }
         else
         {
             _ready.Enqueue(new Work(owner, work, Recorded.Cause));
         }
     }
+
+    /// <summary>From now on a seed draws the order of the nodes' work. What the lab does, such as typing lines, keeps its order.</summary>
+    public void Shuffle(long seed) => _shuffled = new ShuffledWork<Work>(seed) { Ready = _shuffled?.Ready ?? [] };
 
     public void After(TimeSpan delay, LoopProcess owner, Action work) => Arm(delay, new Work(owner, work, Recorded.Cause));
 
@@ -233,6 +244,11 @@ public sealed class EventLoop
         if (_depthFirst.TryPop(out var work) || _ready.TryDequeue(out work))
         {
             return work;
+        }
+
+        if (_shuffled?.Take() is { } drawn)
+        {
+            return drawn;
         }
 
         if (_timers.TryPeek(out _, out var due) && due <= deadline)

@@ -11,6 +11,9 @@ public sealed partial class LiveCluster
 {
     public static readonly TimeSpan StopsWithin = TimeSpan.FromSeconds(30);
 
+    /// <summary>The last fault or repair of each service of the description, by its host.</summary>
+    private readonly OrderedDictionary<string, FaultAction.Service> _services = [];
+
     public FaultPlan InForce { get; private set; } = FaultPlan.None;
 
     public FaultRecord Record { get; } = new();
@@ -22,18 +25,24 @@ public sealed partial class LiveCluster
     /// <summary>Whether the reader or a scenario has injected any fault.</summary>
     public bool HasInjected { get; private set; }
 
+    /// <inheritdoc cref="ClusterMoment.Struck"/>
+    public string? Struck { get; set; }
+
+    public FaultAction.Service HealthOf(string service) => _services.GetValueOrDefault(service) ?? new(service);
+
     public Task<Injected> Inject(FaultRequest request, CancellationToken cancellationToken)
     {
         HasInjected = true;
         return Task.FromResult(new Injected(Array.ConvertAll(request.Actions, Apply).FirstOrDefault()));
     }
 
-    /// <summary>Heals links and journals, and resumes the nodes. Those that are down stay down.</summary>
+    /// <summary>Heals links, journals and services, and resumes the nodes. Those that are down stay down.</summary>
     public void EndAllFaults()
     {
         List<FaultAction> repairs = [new FaultAction.Heal(), new FaultAction.SetLinks([])];
         repairs.AddRange(InForce.OfJournals.OfType<FaultAction.Journal>().Select(fault => fault with { Delay = default, Fails = false }));
         repairs.AddRange(InForce.OfJournals.OfType<FaultAction.CrashAtWrite>().Select(fault => new FaultAction.Disarm(fault.Node)));
+        repairs.AddRange(_services.Keys.Select(host => new FaultAction.Service(host)));
         repairs.AddRange(Ids.Select(node => new FaultAction.Resume(node)));
         repairs.ForEach(repair => Apply(repair));
         Messages.Faults.EndAll();
@@ -52,6 +61,13 @@ public sealed partial class LiveCluster
         {
             InForce = changed;
             Distribute();
+            Note(action);
+            return null;
+        }
+
+        if (action is FaultAction.Service service)
+        {
+            _services[service.Host] = service;
             Note(action);
             return null;
         }

@@ -105,6 +105,8 @@ public sealed partial class LiveCluster : IPlayedNodes
             ? Look()
             : beforeHalt with { Now = Reported.Now, OwnLog = beforeHalt.OwnLog is null ? null : Log?.Lines };
         var requests = Application.Users.Requests;
+        var struck = Struck;
+        Struck = null;
         return new Sight(akka, Messages.Cut(), Application.Verdicts(akka.Now), requests.Totals, Loop.TraceHash)
         {
             Rate = Application.HasClients ? Setup.Rate : null,
@@ -112,6 +114,7 @@ public sealed partial class LiveCluster : IPlayedNodes
             Operations = requests.Last,
             Ending = Application.Ending,
             ExitCode = Application.ExitCode,
+            Struck = struck,
         };
     }
 
@@ -124,7 +127,8 @@ public sealed partial class LiveCluster : IPlayedNodes
         _snapshots.Clear();
 
         var hasFaults = !InForce.Links.IsEmpty || !InForce.OfJournals.IsEmpty || living.Exists(node => node.IsDisturbed)
-            || Messages.Faults.AreInForce || InForce.Cuts.Any(cut => !HasEnded(cut.From) && !HasEnded(cut.To));
+            || Messages.Faults.AreInForce || !_services.Values.All(FaultSpans.IsRepair)
+            || InForce.Cuts.Any(cut => !HasEnded(cut.From) && !HasEnded(cut.To));
         Judges.IsDisturbed |= hasFaults || living.Count < Nodes.Count;
         Application.Users.Look(
             frame.Now, [.. frame.Nodes.Where(node => node.Life != NodeState.Down).Select(ViewOf)], hasFaults, living.Count < Nodes.Count);

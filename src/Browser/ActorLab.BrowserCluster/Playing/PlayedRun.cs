@@ -133,6 +133,9 @@ public abstract class PlayedRun(Action<string> report) : Branches<ClusterMoment>
         }
     }
 
+    /// <summary>The next move will need new nodes.</summary>
+    public void GiveUpNodes() => _reached = null;
+
     protected override ClusterMoment After(ClusterMoment from, string move)
     {
         if (from.Ending is { } ending)
@@ -167,9 +170,6 @@ public abstract class PlayedRun(Action<string> report) : Branches<ClusterMoment>
 
     /// <summary>Runs the <see cref="Nodes"/> up to a time, or until the program has taken so many steps.</summary>
     protected abstract ClusterMoment PassTime(TimeSpan until, int? steps, MomentMaker see);
-
-    /// <summary>The next move will need new nodes.</summary>
-    protected void GiveUpNodes() => _reached = null;
 
     /// <summary>Brings the nodes to a moment, and checks that they have taken the same steps as before.</summary>
     protected IPlayedNodes Reach(ClusterMoment wanted)

@@ -86,6 +86,10 @@ public sealed class RunRequests(PlayedRun run)
             case PageRequest.Branch branch:
                 run.Choose(branch.Number);
                 break;
+            case ClusterPageRequest.Restore branch:
+                run.GoTo(0);
+                run.Restore(branch.Moves);
+                break;
             case PageRequest.Take:
                 run.Take(PlayedRun.TimePasses);
                 break;

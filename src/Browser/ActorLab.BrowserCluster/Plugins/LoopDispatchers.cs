@@ -28,7 +28,15 @@ internal sealed class LoopDispatchers : MessageDispatcherConfigurator
             ShutdownTimeout = config.GetTimeSpan("shutdown-timeout");
         }
 
-        protected override void ExecuteTask(IRunnable run) => _loop.Post(_process, run);
+        protected override void ExecuteTask(IRunnable run)
+        {
+            if (_loop.IsShuffled)
+            {
+                Throughput = 1; // On real threads, other actors run between any two messages of a mailbox.
+            }
+
+            _loop.Post(_process, run);
+        }
 
         protected override void Shutdown()
         {

@@ -14,6 +14,9 @@ public sealed class RunStores
 
     public LeaseStore Leases { get; } = new();
 
+    /// <summary>Whether a node has started a journal or a snapshot store.</summary>
+    public bool HasDatabase => _databases.Count > 0;
+
     /// <summary>Tells the reader of something that the lab has replaced.</summary>
     public Action<string> Say { get; set; } = _ => { };
 

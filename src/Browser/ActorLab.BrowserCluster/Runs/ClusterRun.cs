@@ -39,7 +39,8 @@ public sealed class ClusterRun : PlayedRun
     /// <summary>The nodes at the moment that is shown. To get there, they may have to run again from the start.</summary>
     public LiveCluster Cluster => (LiveCluster)Reach(Now);
 
-    private LiveCluster Latest => (LiveCluster)Nodes;
+    /// <summary>The nodes as the last move has left them, which may be at another moment than the one that is shown.</summary>
+    public LiveCluster Latest => (LiveCluster)Nodes;
 
     /// <summary>Starts other nodes, which the page does not show. The shown ones will have to run again from the start.</summary>
     public LiveCluster StartVariation(int number)

@@ -35,4 +35,11 @@ public interface IPageApplication
 
     /// <summary>Saves the way to the moment that is shown as a spec.</summary>
     JsonObject ToSpec(ClusterRun run, PageRequest.Spec request);
+
+    /// <summary>Prepares "Find a bug" for the branch that is shown.</summary>
+    /// <exception cref="CommandFailed">No search can start at that moment.</exception>
+    SearchPlan PlanSearch(ClusterRun run, ClusterPageRequest.PlanSearch request);
+
+    /// <summary>Tries one seed of that search. It ends the nodes of any other run.</summary>
+    SeedTrial Try(ClusterPageRequest.TrySeed request, Action<string> report);
 }

@@ -130,7 +130,7 @@ internal sealed class DescribedClients
                 await Task.Delay(Poll).ConfigureAwait(false);
             }
 
-            var workload = new AppWorkload(ToApplication())
+            var workload = new AppWorkload(_program.ToApplication(_cluster))
             {
                 IsInDoubt = key => Phase == ClientsPhase.Sending && _watch.IsInDoubt(key),
                 Route = client => new Address(RouteOf(client.Node), client.Role),
@@ -157,13 +157,6 @@ internal sealed class DescribedClients
             Failure = error is CommandFailed ? error.Message : $"The description could not be run: {error.GetBaseException().Message}";
         }
     }
-
-    private Application ToApplication() => new(_manifest.Type, new AppRequest([]), [.. _program.Nodes.Select(node => node.Manifest)])
-    {
-        Workloads = _manifest.Workloads,
-        Demands = _manifest.Demands,
-        HasCluster = _cluster.Nodes.Any(node => node.Membership is not null),
-    };
 
     private Run RunOf(AppWorkload workload)
     {

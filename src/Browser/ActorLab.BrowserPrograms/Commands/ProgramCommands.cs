@@ -7,6 +7,8 @@ namespace ActorLab.BrowserPrograms;
 /// <param name="reach">Brings the run to the moment at which a command is typed.</param>
 internal sealed class ProgramCommands(Func<ProgramRun> reach)
 {
+    public const string Shuffle = "program shuffle";
+
     private const int MaxLine = 1_000;
 
     public Palette Palette => new("program", "Type into the program's console, or read all that it has printed.",
@@ -18,6 +20,10 @@ internal sealed class ProgramCommands(Func<ProgramRun> reach)
         FaultSyntax.Reading("program output", "Shows the last 10,000 lines that the program has printed or logged.").Doing(ShowOutput),
         FaultSyntax.Of("program join", "Joins the nodes of a program that names no seed nodes.")
             .Doing(c => c.Line($"The nodes join {reach().JoinAll()}")),
+        FaultSyntax.Of(
+            $"{Shuffle} 7", "Goes on with another order of messages, as real threads may.",
+            Parameter.Integer("seed", "the same one gives the same order").Between(0, int.MaxValue))
+            .Doing(c => reach().Shuffle(c.Integer("seed"))),
     ]);
 
     private void Type(CommandContext c)

@@ -1,5 +1,6 @@
 using System.Reflection;
 using ActorLab.Agent;
+using ActorLab.Applications;
 using ActorLab.Console;
 using ActorLab.Core;
 using ActorLab.Playground;
@@ -69,7 +70,7 @@ internal sealed record LoadedProgram
     public AppManifest? Manifest { get; init; }
 
     /// <summary>Whether it has the bank's description, edited or not.</summary>
-    public bool IsBank => Manifest?.Type == Applications.BuiltInApp.Type;
+    public bool IsBank => Manifest?.Type == BuiltInApp.Type;
 
     /// <summary>Whether it is known to have no other clients, no other stores, and no replicas that lag.</summary>
     public bool IsPrecompiledBank { get; init; }
@@ -98,6 +99,20 @@ internal sealed record LoadedProgram
 
     /// <summary>Each process has an instance of its own.</summary>
     public ClusterApp CreateDescription() => (ClusterApp)Activator.CreateInstance(_description!, nonPublic: true)!;
+
+    /// <summary>The program as the workloads and the storms of a simulation know it.</summary>
+    /// <param name="cluster">Its nodes have started. Without a description, they are copies of one program.</param>
+    public Application ToApplication(LiveCluster cluster)
+    {
+        var nodes = Manifest is null ? cluster.Nodes.Select(_ => Nodes[0]) : Nodes;
+        return new(Manifest?.Type ?? "", new AppRequest([]), [.. nodes.Select(node => node.Manifest)])
+        {
+            Workloads = Manifest?.Workloads ?? [],
+            Services = Manifest?.Services ?? [],
+            Demands = Manifest?.Demands ?? new(),
+            HasCluster = cluster.Nodes.Any(node => node.Membership is not null),
+        };
+    }
 
     /// <summary>The assemblies in the folder of a program. A description is loaded into each process, and brings all projects.</summary>
     public Assembly[] DeployedWith(Assembly program) => _description is not null ? Assemblies :
@@ -137,7 +152,7 @@ internal sealed record LoadedProgram
         {
             { NeedsPostgres: true } => "PostgreSQL",
             { Redis: not RedisUse.None } => "Redis",
-            { Services: [var host, ..] } => $"the service {host}",
+            { Services: [var host, ..] } when !Uses(ProgramLibraries.AspNet) => $"the service {host} for a program without a web server",
             _ => null,
         };
         return lacking is null

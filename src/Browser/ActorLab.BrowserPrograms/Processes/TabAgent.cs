@@ -28,6 +28,9 @@ internal sealed class TabAgent(RunningNode node, NodeStart start, LoadedProgram 
     /// <summary>Null until the program's web server has started.</summary>
     public TabServer? Server { get; set; }
 
+    /// <summary>Gives what a service has got so far, or null if the description has no such service.</summary>
+    public Func<string, IReadOnlyList<ServiceRequest>?>? ServiceRequests { get; set; }
+
     public override void Configure(object services)
     {
         if (program.IsWeb)
@@ -40,6 +43,9 @@ internal sealed class TabAgent(RunningNode node, NodeStart start, LoadedProgram 
     {
         BaseAddress = Server?.Addresses[0] ?? throw new OperationRefusedException("This node has no web server."),
     };
+
+    public override IReadOnlyList<ServiceRequest> ReceivedBy(string host) =>
+        ServiceRequests?.Invoke(ServiceHandler.HostOf(host)) ?? base.ReceivedBy(host);
 
     public override ClusterApp LoadDescription() => program.CreateDescription();
 

@@ -8,11 +8,12 @@ namespace ActorLab.BrowserPrograms;
 /// <summary>
 /// Carries HTTP requests to the <see cref="TabServer"/> of a node. A request waits while its link is cut or its server is paused, is
 /// refused by a node that is down, and fails if that node dies before it answers. An address names a node, as <c>http://n2</c> does, or a
-/// port on <c>localhost</c>, where the asking process comes first.
+/// port on <c>localhost</c>, where the asking process comes first, or a <see cref="TabService"/>.
 /// </summary>
 /// <param name="cluster">Has the faults.</param>
 /// <param name="processes">The newest of each node.</param>
-internal sealed class TabWeb(LiveCluster cluster, OrderedDictionary<string, ProgramProcess> processes) : IRequestHost
+/// <param name="program">Its description has the services.</param>
+internal sealed class TabWeb(LiveCluster cluster, OrderedDictionary<string, ProgramProcess> processes, LoadedProgram program) : IRequestHost
 {
     private static readonly TimeSpan Latency = TimeSpan.FromMilliseconds(1);
 
@@ -23,6 +24,10 @@ internal sealed class TabWeb(LiveCluster cluster, OrderedDictionary<string, Prog
     private readonly List<object> _loads = [];
     private readonly Dictionary<System.Reflection.Assembly, RequestForm[]> _forms = [];
     private long _requests;
+
+    /// <summary>By their hosts.</summary>
+    public Dictionary<string, TabService> Services { get; } = (program.Manifest is null ? [] : program.CreateDescription().Services)
+        .ToDictionary(handler => handler.Host, handler => new TabService(handler, cluster));
 
     public int Loads => _loads.Count;
 
@@ -48,6 +53,11 @@ internal sealed class TabWeb(LiveCluster cluster, OrderedDictionary<string, Prog
     {
         var client = ProgramProcess.Current!;
         var address = request.RequestUri!;
+        if (Services.TryGetValue(address.IdnHost, out var service))
+        {
+            return await FetchFrom(service, client.Name, request, cancellationToken).ConfigureAwait(false);
+        }
+
         var node = NodeAt(address, client) ?? throw Refused(address);
         await Cross(client.Name, node, cancellationToken).ConfigureAwait(false);
         var process = processes[node];
@@ -55,13 +65,13 @@ internal sealed class TabWeb(LiveCluster cluster, OrderedDictionary<string, Prog
 
         // The test server disposes of a request's content, which a redirect needs again.
         using var copy = await CopyOf(request, cancellationToken).ConfigureAwait(false);
-        var answer = AnswerOf(server, cluster[node].Process, copy);
+        var answer = AnswerOf(cluster[node].Process, () => server.Answer(copy));
         while (await Task.WhenAny(answer, Task.Delay(Poll, cancellationToken)).ConfigureAwait(false) != answer)
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (process.HasEnded)
             {
-                throw new HttpRequestException(HttpRequestError.ResponseEnded, "The response ended prematurely.");
+                throw EndedEarly();
             }
         }
 
@@ -90,7 +100,7 @@ internal sealed class TabWeb(LiveCluster cluster, OrderedDictionary<string, Prog
     public void Repeat(string like, string verb, HandRequest request, int rate)
     {
         var load = new object();
-        var program = processes[cluster[like].Host?.Name ?? like].Start.Program;
+        var asked = processes[cluster[like].Host?.Name ?? like].Start.Program;
         _loads.Add(load);
         SendNext(turn: 0);
 
@@ -98,7 +108,7 @@ internal sealed class TabWeb(LiveCluster cluster, OrderedDictionary<string, Prog
         {
             if (_loads.Contains(load))
             {
-                var serving = processes.Values.Where(process => process.Start.Program == program && Serves(process)).ToList();
+                var serving = processes.Values.Where(process => process.Start.Program == asked && Serves(process)).ToList();
                 _ = Send(serving.Count == 0 ? like : serving[turn % serving.Count].Name, verb, request);
                 cluster.Loop.After(TimeSpan.FromSeconds(1) / rate, cluster.Loop.Driver, () => SendNext(turn + 1));
             }
@@ -112,6 +122,8 @@ internal sealed class TabWeb(LiveCluster cluster, OrderedDictionary<string, Prog
     private static HttpRequestException Refused(Uri address) =>
         new(HttpRequestError.ConnectionError, $"Connection refused ({address.Host}:{address.Port})");
 
+    private static HttpRequestException EndedEarly() => new(HttpRequestError.ResponseEnded, "The response ended prematurely.");
+
     private static async Task<HttpRequestMessage> CopyOf(HttpRequestMessage request, CancellationToken cancellationToken)
     {
         var copy = new HttpRequestMessage(request.Method, request.RequestUri);
@@ -123,6 +135,24 @@ internal sealed class TabWeb(LiveCluster cluster, OrderedDictionary<string, Prog
         }
 
         return copy;
+    }
+
+    /// <summary>A service works in the lab's own process, which no fault of a node strikes.</summary>
+    private async Task<HttpResponseMessage> FetchFrom(
+        TabService service, string client, HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        await Task.Delay(Latency, cancellationToken).ConfigureAwait(false);
+        if (!service.Accepts(request.RequestUri!))
+        {
+            throw Refused(request.RequestUri!);
+        }
+
+        using var copy = await CopyOf(request, cancellationToken).ConfigureAwait(false);
+        var answer = AnswerOf(cluster.Loop.Driver, () => service.Answer(client, copy));
+        var response = await answer.WaitAsync(cancellationToken).ConfigureAwait(false) ?? throw EndedEarly();
+        await Task.Delay(Latency, cancellationToken).ConfigureAwait(false);
+        response.RequestMessage = request;
+        return response;
     }
 
     /// <returns>Null if no process has ever listened at that port of this machine.</returns>
@@ -139,13 +169,13 @@ internal sealed class TabWeb(LiveCluster cluster, OrderedDictionary<string, Prog
     }
 
     /// <summary>The server works in its own process, and the client goes on in its own.</summary>
-    private Task<HttpResponseMessage> AnswerOf(TabServer server, LoopProcess owner, HttpRequestMessage request)
+    private Task<TResponse> AnswerOf<TResponse>(LoopProcess owner, Func<Task<TResponse>> serve)
     {
         var loop = cluster.Loop;
         var client = loop.Process;
-        var answer = new TaskCompletionSource<HttpResponseMessage>();
-        loop.Post(owner, new Action(() => server.Answer(request).ContinueWith(
-            ended => loop.Post(client, new Action(() => answer.SetResult(ended.Result))), TaskScheduler.Default)));
+        var answer = new TaskCompletionSource<TResponse>();
+        loop.Post(owner, new Action(() => serve().ContinueWith(
+            ended => loop.Post(client, new Action(() => answer.SetFromTask(ended))), TaskScheduler.Default)));
         return answer.Task;
     }
 

@@ -15,6 +15,7 @@ import { AkkaPuzzle } from "./akka-puzzle.js";
 import { openQuestions, runOf } from "./akka-questions.js";
 import { AkkaSettings } from "./akka-settings.js";
 import { AkkaWork, BANK } from "./akka-work.js";
+import { findBug } from "./bug-search.js";
 import { CodePanel } from "./code-panel.js";
 import { folderOfExample } from "./kept-code.js";
 import { stepCountOf } from "./saved-runs.js";
@@ -41,6 +42,7 @@ export class AkkaSubject {
     questions: button("Questions", openQuestions, { "aria-keyshortcuts": "q" }),
     nextEvent: button("Next event", () => this.#hurry(), { "aria-keyshortcuts": "n" }),
   };
+  #findBug = button("Find a bug", () => findBug(this.backend, false));
   #plainHelp = helpButton(...HELP_WITHOUT_CLUSTER);
   #hasCluster = true;
   #attack = make("div", { class: "attack" });
@@ -89,7 +91,7 @@ export class AkkaSubject {
       title: this.#title,
       button: make("a", { href: "#new", class: "new-program", click: this.#beginProgram.bind(this) }, "New program"),
       tools: [questions, this.#settings.opener],
-      runTools: this.view.cluster.rarerActions,
+      runTools: [button("Find a bug from this moment", () => findBug(backend, true)), ...this.view.cluster.rarerActions],
       help: [button("What is real here?", () => this.#explain()), help, this.#plainHelp],
       hints: [how],
     };
@@ -99,7 +101,7 @@ export class AkkaSubject {
   arrange(player) {
     const { backend, code, view } = this;
     const requests = new RequestPanel(backend);
-    view.cluster.actions.append(this.#ofCluster.nextEvent, requests.opener);
+    view.cluster.actions.append(this.#ofCluster.nextEvent, requests.opener, this.#findBug);
     view.cluster.actions.prepend(view.actorsBar?.steps ?? "");
     view.side.prepend(this.#question, this.#puzzle);
     view.verdict.append(this.#ending);
@@ -261,6 +263,7 @@ export class AkkaSubject {
     if (hasCluster !== this.#hasCluster) this.#showCluster(hasCluster);
     this.#ofCluster.how.hidden = !hasCluster || Boolean(akka?.actors);
     this.#ofCluster.nextEvent.hidden = this.#ofCluster.how.hidden || !hasMove(play?.saved, / /); // Until a command, there is nothing to wait for.
+    this.#findBug.hidden = !this.backend.compiled;
     say(this.#ending, play?.ending);
     this.#ending.classList.toggle("bad", play?.exitCode !== 0);
     if (play?.saved.branches?.length !== this.#next?.branches?.length) this.#unfinished = undefined;

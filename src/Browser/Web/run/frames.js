@@ -72,6 +72,9 @@
  * @typedef {{forLink?: string, used: HoconSetting[], ignored: IgnoredSetting[]}} SettingsReport
  * @typedef {{traceHash: string, requests: RequestTotals, events: AkkaEvent[]}} RunReport
  * @typedef {{lines: RecordLine[]}} SearchReport
+ * @typedef {{hasFaults: boolean, before: string[], after: string[], limit: number, usual?: UsualOutcome}} SearchPlan
+ * @typedef {{verdict: "notJudged" | "skipped" | "holds" | "reached" | "undecided" | "neverReached" | "violated", sentence?: string,
+ *   command: string, moves: string[], printsOtherwise: boolean}} SeedTrial
  * @typedef {{name: string, version: number, run: number, hasStarted: boolean, moves: number, progress?: string, trouble?: string,
  *   choices: string[], notes: string[], servers?: string, forms: RequestForm[], canKeep: boolean, news?: string, isBadNews: boolean,
  *   why: string[], hasEarlier: boolean, earlierBranches: EarlierBranch[], work?: string, hasOwnRunBehind: boolean}} ProjectStatus
@@ -96,6 +99,7 @@
  * @typedef {{key: string, line: number, kind: "overridden" | "unknown" | "foreign" | "doubtful", reason: string}} IgnoredSetting
  * @typedef {{answered: number, lost: number, outageSeconds: number, summary?: string}} RequestTotals
  * @typedef {{at: number, text: string, hop: number, isTrouble: boolean, moment?: number, step?: number, stack?: string}} RecordLine
+ * @typedef {{broken: string[], printed: string, logsError: boolean, exitCode?: number}} UsualOutcome
  * @typedef {{name: string, node: string, isRoute: boolean, target: string, kind: string, body: string}} RequestForm
  * @typedef {{id: number, steps: string[]}} EarlierBranch
  * @typedef {{node: string, uid: number, at: number, settings: SettingsView, gossip: GossipView, hasEnded: boolean, isShuttingDown: boolean,

@@ -48,9 +48,12 @@
  * @typedef {{do: "previous-message", figures?: boolean, actors?: ActorsLook}} PreviousMessage
  * @typedef {{do: "go-to-step", moment?: number, step?: number, figures?: boolean, actors?: ActorsLook}} GoToStep
  * @typedef {{do: "go-in-trail", step?: number, figures?: boolean, actors?: ActorsLook}} GoInTrail
+ * @typedef {{do: "restore", moves?: string[], figures?: boolean, actors?: ActorsLook}} Restore
  * @typedef {{do: "search", words: string, show: "own" | "requests" | "troubles" | "akka" | "lives"}} Search
  * @typedef {{do: "settings", hocon?: string}} Settings
  * @typedef {{do: "report"}} Report
+ * @typedef {{do: "plan-search", fromHere?: boolean}} PlanSearch
+ * @typedef {{do: "try-seed", setup: import("../play/types.js").Setup, plan: SearchPlan, seed: number, shrinks?: boolean}} TrySeed
  * @typedef {{do: "choose", programs?: string[]}} Choose
  * @typedef {{do: "start-afresh"}} StartAfresh
  * @typedef {{do: "bring-back", id: number}} BringBack
@@ -64,11 +67,14 @@
  * @typedef {{do: "source", file: string}} Source
  * @typedef {{node?: string, actor?: number, follows?: number, withAkka?: boolean}} ActorsLook
  * @typedef {{text: string, assembly: string}} LessonCode
+ * @typedef {{hasFaults: boolean, before?: string[], after?: string[], limit: number, usual?: UsualOutcome}} SearchPlan
+ * @typedef {{broken?: string[], printed: string, logsError: boolean, exitCode?: number}} UsualOutcome
  * @typedef {Open | TakeOver | Command | Next | Step | Back | Stay | Go | Branch | Take | Add | NextMessage | PreviousMessage | GoToStep |
- *   GoInTrail} FrameRequest
+ *   GoInTrail | Restore} FrameRequest
  * @typedef {Use | Open | TakeOver | Command | Next | Step | Back | Stay | Go | Branch | Take | Add | Reply | Read | Compare | Inspect |
  *   Draw | Schedule | Spec | Check | Valency | Hunt | Grade | Lesson | ReadLesson | Mask | MaskTexts | Compile | Diagnose | Analyze |
- *   Complete | Describe | Hover | NextMessage | PreviousMessage | GoToStep | GoInTrail | Search | Settings | Report} EngineRequest
+ *   Complete | Describe | Hover | NextMessage | PreviousMessage | GoToStep | GoInTrail | Restore | Search | Settings | Report | PlanSearch
+ *   | TrySeed} EngineRequest
  * @typedef {Choose | StartAfresh | BringBack | AddServers | Keep | FindBug | Debug | StopWork | BackToOwnRun | CompareBuilds | Source}
  *   ProjectRequest
  */

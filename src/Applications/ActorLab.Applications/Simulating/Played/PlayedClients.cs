@@ -98,38 +98,23 @@ internal sealed class PlayedClients(SimulatedCluster cluster, bool isOpenEnded) 
     }
 
     /// <summary>From now on the threads and the faults follow another seed. Then it finishes.</summary>
-    /// <param name="seed">Draws the faults.</param>
-    /// <param name="skip">So many of the first faults are left out.</param>
-    /// <param name="until">The faults after this one are left out, and so is their time.</param>
     /// <exception cref="CommandFailed">The run has faults of its own.</exception>
-    public async Task<RunResult> Storm(long seed, int skip, int until)
+    public async Task<RunResult> Storm(LateStorm storm)
     {
         if (!isOpenEnded)
         {
             throw new CommandFailed("This run has the faults of its file or its scenario.");
         }
 
-        var time = StormGenerator.UsualTime(_patience) / 2;
-        var options = new StormOptions(cluster.Application.HasCluster ? LateFaults : "crash,pause") { Time = time, Rate = 1 };
-        var storm = options.StormOf(seed, cluster.Application, _patience);
-        var faults = FaultSpans.FaultsOf(storm.Plan);
-        var kept = FaultSpans.Keeping(storm.Plan, [.. faults.Take(until).Skip(skip)]).Schedule;
-        var end = until < faults.Count ? faults[until].At : storm.Time;
-        var began = World.Current.Now;
-        Dice.Salt = Dice.Scramble((ulong)seed);
-        foreach (var (at, action) in kept)
+        Dice.Salt = Dice.Scramble((ulong)storm.Seed);
+        await storm.Play(cluster.Application.HasCluster ? LateFaults : "crash,pause", cluster.Application, _patience, action =>
         {
-            await WaitUntil(at).ConfigureAwait(false);
             if (Phase == ClientsPhase.Sending)
             {
                 Strike(action);
             }
-        }
-
-        await WaitUntil(end).ConfigureAwait(false);
+        }).ConfigureAwait(false);
         return await Finish().ConfigureAwait(false);
-
-        Task WaitUntil(TimeSpan at) => began + at - World.Current.Now is { Ticks: > 0 } left ? Task.Delay(left) : Task.CompletedTask;
     }
 
     public void Strike(FaultAction action) => _ = _target.Strike(action, CancellationToken.None);

@@ -12,9 +12,7 @@ namespace ActorLab.Applications;
 /// </summary>
 public sealed class PlayedCommands : IOperationHost
 {
-    public const string Members = "cluster", Storm = "client storm";
-
-    private const int MaxFaults = 1_000;
+    public const string Members = "cluster";
 
     private readonly Application _application;
     private readonly Func<PlayedClients> _clients;
@@ -50,12 +48,7 @@ public sealed class PlayedCommands : IOperationHost
         [
             FaultSyntax.Of("client finish", "Ends all faults, restarts the nodes that are down, and checks the whole history.")
                 with { Handler = (c, _) => ShowResult(c, _clients().Finish()) },
-            FaultSyntax.Of(
-                $"{Storm} 7", "Goes on under the random faults and thread schedules of a seed, and then finishes.",
-                Parameter.Integer("seed", "the same one gives the same run").Between(0, int.MaxValue),
-                Parameter.Integer("skip", "leave out so many of its first faults").Between(0, MaxFaults).AsSwitch(),
-                Parameter.Integer("until", "leave out the faults after this one").Between(0, MaxFaults).AsSwitch())
-                with { Handler = (c, _) => ShowResult(c, RunStorm(c)) },
+            LateStorm.Syntax with { Handler = (c, _) => ShowResult(c, _clients().Storm(LateStorm.In(c))) },
         ];
         if (_application.Description is null)
         {
@@ -77,9 +70,6 @@ public sealed class PlayedCommands : IOperationHost
 
     Task<HistoryOperation> IOperationHost.Send(Func<AppWorkload, Call> make, TimeSpan limit, CancellationToken cancellationToken) =>
         _clients().Send(make(_clients().Workload));
-
-    private Task<RunResult> RunStorm(CommandContext c) =>
-        _clients().Storm(c.Integer("seed"), (int)(c.IntegerOrNull("skip") ?? 0), (int)(c.IntegerOrNull("until") ?? MaxFaults));
 
     private static List<(string Name, bool IsReachable)> MembersOf(SimulatedNode node) =>
     [

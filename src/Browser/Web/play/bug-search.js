@@ -1,0 +1,127 @@
+// "Find a bug" in the tab. Engines of its own try one seed after another, and the first failure becomes a branch of the open run.
+import { closingButton, openSheet } from "../base/dialogs.js";
+import { make, put, say } from "../base/dom.js";
+import { counted, messageOf, number } from "../base/words.js";
+import { Engine } from "./engine.js";
+
+/** @typedef {import("../run/frames.js").SearchPlan} Plan */
+/** @typedef {import("../run/frames.js").SeedTrial & {seed: number}} Trial */
+
+/** Each engine has its own copy of .NET and of Akka. */
+const MAX_ENGINES = 4;
+const MAX_MINUTES = 5;
+/** A run without faults is short, and more of them would seldom find more. */
+const MAX_ORDERS = 200;
+const SECONDS_OF_SILENCE = 120;
+
+class BugSearch {
+  /** @type {Trial[]} */
+  trials = [];
+  /** @type {Trial | undefined} */
+  failure;
+  #lastSeed = 0;
+  #deadline = Date.now() + MAX_MINUTES * 60_000;
+  #engines;
+
+  /**
+   * @param {import("./akka-backend.js").AkkaBackend} backend Has the code.
+   * @param {import("./types.js").Setup} setup
+   * @param {Plan} plan
+   */
+  constructor({ engine, whichCode }, setup, plan) {
+    this.setup = setup;
+    this.plan = plan;
+    const count = Math.min(navigator.hardwareConcurrency, MAX_ENGINES);
+    this.#engines = Array.from({ length: count }, () => new Engine(engine.packs, () => [whichCode]));
+  }
+
+  /** @param {(text: string) => void} onProgress */
+  async run(onProgress) {
+    const finder = await Promise.race(this.#engines.map(engine => this.#trySeeds(engine, onProgress)));
+    this.stop(finder);
+    if (!this.failure || !this.plan.hasFaults) return;
+    onProgress(`${this.failure.sentence} Leaving out the faults that this does not need…`);
+    this.failure = await this.#try(finder, this.failure.seed, true);
+  }
+
+  /** @param {Engine} [spared] */
+  stop(spared) {
+    for (const engine of this.#engines.filter(other => other !== spared)) engine.stop();
+  }
+
+  /** @type {(engine: Engine, onProgress: (text: string) => void) => Promise<Engine>} Resolves when the search is over. */
+  async #trySeeds(engine, onProgress) {
+    while (!this.failure && Date.now() < this.#deadline && (this.plan.hasFaults || this.trials.length < MAX_ORDERS)) {
+      const trial = await this.#try(engine, ++this.#lastSeed, false);
+      this.trials.push(trial);
+      if (trial.verdict === "violated") this.failure = trial;
+      else onProgress(summaryOf(this.trials));
+    }
+    return engine;
+  }
+
+  /** @type {(engine: Engine, seed: number, shrinks: boolean) => Promise<Trial>} */
+  async #try(engine, seed, shrinks) {
+    const { setup, plan } = this;
+    return { ...await engine.ask({ do: "try-seed", setup, plan, seed, shrinks }, { seconds: SECONDS_OF_SILENCE }), seed };
+  }
+}
+
+/** @param {Trial[]} trials None has failed. */
+function summaryOf(trials) {
+  const undecided = trials.filter(trial => trial.verdict !== "holds");
+  const held = `${counted(trials.length - undecided.length, "run")} held`;
+  return undecided.length === 0 ? `${held}.` : `${held}, and ${number(undecided.length)} stayed undecided. ${undecided[0].sentence}`;
+}
+
+/** @type {(backend: import("./akka-backend.js").AkkaBackend, trial: Trial, news: string) => Promise<void>} */
+async function showTrial(backend, { command, moves }, news) {
+  if (await backend.tryTo({ do: "restore", moves })) backend.notice.tell(`After ${command}: ${news} This is a branch of your run.`);
+}
+
+/** @type {(backend: import("./akka-backend.js").AkkaBackend, search: BugSearch) => unknown[]} */
+function reportWithoutFailure(backend, { trials, plan }) {
+  const others = trials.filter(trial => trial.printsOtherwise);
+  const hasDescription = backend.frame?.akka?.program?.clients !== "none";
+  const known = plan.usual?.broken ?? [];
+  return [
+    make("p", { role: "status" }, `No ${known.length > 0 ? "further " : ""}bug was found. ${summaryOf(trials)}`),
+    known.length > 0 && make("p", {}, `Broken in the usual order too: ${known.join(", ")}.`),
+    plan.hasFaults && !hasDescription && make("p", { class: "hint" },
+      "Only the cluster and the processes were checked. Wrong answers can pass until you add a description with checks of your data."),
+    others.length > 0 && make("p", {}, `${counted(others.length, "run")} printed something else than the usual order. `,
+      closingButton("Show one", () => showTrial(backend, others[0], "The program prints something else than in the usual order."))),
+  ];
+}
+
+/**
+ * @param {import("./akka-backend.js").AkkaBackend} backend
+ * @param {boolean} fromHere Whether the search begins at the moment that is shown.
+ */
+export async function findBug(backend, fromHere) {
+  const setup = backend.saved?.setup;
+  if (!setup) return;
+  backend.pause();
+  const method = make("p");
+  const progress = make("p", { role: "status" }, "The first runs are under way…");
+  const body = make("div", { class: "stack" }, progress, make("div", { class: "buttons" }, closingButton("Stop")));
+  const sheet = openSheet("Find a bug", method, body);
+  try {
+    /** @type {Plan} */
+    const plan = await backend.ask({ do: "plan-search", fromHere });
+    if (!sheet.open) return;
+    say(method, plan.hasFaults
+      ? `Your program runs under random faults, for ${MAX_MINUTES} minutes at most.`
+      : `Your program runs with up to ${MAX_ORDERS} other orders of its messages.`);
+    const search = new BugSearch(backend, setup, plan);
+    sheet.addEventListener("close", () => search.stop());
+    await search.run(text => say(progress, text)).catch(error => {
+      if (!search.failure) throw error; // A failure counts even if its shrinking was stopped.
+    }).finally(() => search.stop());
+    if (!search.failure) return put(body, reportWithoutFailure(backend, search));
+    sheet.close();
+    await showTrial(backend, search.failure, search.failure.sentence ?? "");
+  } catch (error) {
+    put(body, make("p", { class: "bad" }, messageOf(error)));
+  }
+}
