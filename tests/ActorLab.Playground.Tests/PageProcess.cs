@@ -131,7 +131,8 @@ public sealed class PageProcess : IDisposable
         var patched = _folder.CreateSubdirectory("patched");
         CopyFiles(AppContext.BaseDirectory, Application, "*.dll");
         CopyFiles(AppContext.BaseDirectory, Application, "*.runtimeconfig.json");
-        foreach (var name in TestProjects.Libraries.Concat(["Akka.Remote.Hosting", "Akka.Cluster.Hosting", "Akka.Persistence.Hosting"]))
+        string[] ofHosting = ["Akka.Remote.Hosting", "Akka.Cluster.Hosting", "Akka.Persistence.Hosting", "Akka.Persistence.Sql.Hosting"];
+        foreach (var name in TestProjects.Libraries.Concat(ofHosting))
         {
             File.Copy(BuiltSite.Inputs.PathOf(name), Path.Combine(Application, $"{name}.dll"), overwrite: true);
         }

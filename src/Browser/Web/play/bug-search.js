@@ -12,6 +12,8 @@ const MAX_ENGINES = 4;
 const MAX_MINUTES = 5;
 /** A run without faults is short, and more of them would seldom find more. */
 const MAX_ORDERS = 200;
+/** If so many runs are undecided before any has held, the tab cannot check this program. */
+const MAX_UNDECIDED = 6;
 const SECONDS_OF_SILENCE = 120;
 
 class BugSearch {
@@ -49,9 +51,15 @@ class BugSearch {
     for (const engine of this.#engines.filter(other => other !== spared)) engine.stop();
   }
 
+  get #isOver() {
+    const { failure, trials, plan } = this;
+    const isInVain = trials.length >= MAX_UNDECIDED && trials.every(trial => trial.verdict !== "holds");
+    return Boolean(failure) || isInVain || Date.now() >= this.#deadline || (!plan.hasFaults && trials.length >= MAX_ORDERS);
+  }
+
   /** @type {(engine: Engine, onProgress: (text: string) => void) => Promise<Engine>} Resolves when the search is over. */
   async #trySeeds(engine, onProgress) {
-    while (!this.failure && Date.now() < this.#deadline && (this.plan.hasFaults || this.trials.length < MAX_ORDERS)) {
+    while (!this.#isOver) {
       const trial = await this.#try(engine, ++this.#lastSeed, false);
       this.trials.push(trial);
       if (trial.verdict === "violated") this.failure = trial;
@@ -84,8 +92,10 @@ function reportWithoutFailure(backend, { trials, plan }) {
   const others = trials.filter(trial => trial.printsOtherwise);
   const hasDescription = backend.frame?.akka?.program?.clients !== "none";
   const known = plan.usual?.broken ?? [];
+  const found = known.length > 0 ? "No further bug was found." : "No bug was found.";
+  const result = trials.some(trial => trial.verdict === "holds") ? found : "The search could not decide.";
   return [
-    make("p", { role: "status" }, `No ${known.length > 0 ? "further " : ""}bug was found. ${summaryOf(trials)}`),
+    make("p", { role: "status" }, `${result} ${summaryOf(trials)}`),
     known.length > 0 && make("p", {}, `Broken in the usual order too: ${known.join(", ")}.`),
     plan.hasFaults && !hasDescription && make("p", { class: "hint" },
       "Only the cluster and the processes were checked. Wrong answers can pass until you add a description with checks of your data."),
