@@ -120,14 +120,22 @@ public static class CodeGuard
             Halt(_place, "is in a loop of messages or restarts, and time passes only when all actors rest: pace it with a timer");
         }
 
-        if (blocked is { } place && (now - _momentEnd).TotalSeconds > MaxBlockedSeconds)
+        if (blocked is { } place)
         {
-            var advice = $"use await in an async handler, or PipeTo{WithThreads}";
-            Halt(place, $"has blocked the page's only thread for {MaxBlockedSeconds} s: {advice}");
+            RequireNotBlockedLong(now, place);
         }
 
         _rounds = 0;
         HasRunInStep = false;
+    }
+
+    internal static void RequireNotBlockedLong(TimeSpan now, (string File, int Line) place)
+    {
+        if ((now - _momentEnd).TotalSeconds > MaxBlockedSeconds)
+        {
+            var advice = $"use await in an async handler, or PipeTo{WithThreads}";
+            Halt(place, $"has blocked the page's only thread for {MaxBlockedSeconds} s: {advice}");
+        }
     }
 
     /// <summary>After a wait, the code that has waited is the one that runs.</summary>
@@ -150,6 +158,9 @@ public static class CodeGuard
 
     internal static void RefuseToOverlap((string File, int Line) outer, (string File, int Line) inner) => Halt(
         outer, $"should go on while line {inner.Line} of {inner.File} blocks, and the page has one thread for both{WithThreads}");
+
+    /// <inheritdoc cref="Refuse"/>
+    internal static void RefuseThreads(string reason) => Refuse(reason + WithThreads);
 
     /// <param name="reason">What the last line of the reader's code does, as the rest of a sentence.</param>
     public static void Refuse(string reason) => Halt(_place, reason);

@@ -176,7 +176,9 @@ public sealed class EventLoop
         var limit = _steps + MaxStepsAtOnce;
         var thread = Thread;
         var outerWaits = _waits.Begin(blocked, deadline, isDone);
+        var began = Now;
         thread.Outermost = null; // Its calls that have blocked go on during this wait.
+        thread.Holds++;
         ThreadContext.None.Restore();
         try
         {
@@ -205,10 +207,16 @@ public sealed class EventLoop
         {
             _waits.End(outerWaits);
             CodeGuard.GoOnAt(blocked, statement);
+            thread.Holds--;
             Thread = thread;
             Process = process;
             Recorded.Cause = cause;
             caller.Restore();
+        }
+
+        if (blocked is not null && Now > began)
+        {
+            NestedWaits.RequireNoSiblingHeldUp(thread, Now - began, hasTimedOut: isDone?.Invoke() == false);
         }
     }
 

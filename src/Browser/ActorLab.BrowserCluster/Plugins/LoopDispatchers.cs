@@ -14,7 +14,7 @@ internal sealed class LoopDispatchers : MessageDispatcherConfigurator
 
     public override MessageDispatcher Dispatcher() => _dispatcher;
 
-    internal sealed class LoopDispatcher : MessageDispatcher
+    internal sealed class LoopDispatcher : MessageDispatcher, ILimitedDispatcher
     {
         private readonly EventLoop _loop = EventLoop.Current;
         private readonly LoopProcess _process;
@@ -26,9 +26,22 @@ internal sealed class LoopDispatchers : MessageDispatcherConfigurator
             Id = config.GetString("id");
             Throughput = config.GetInt("throughput");
             ShutdownTimeout = config.GetTimeSpan("shutdown-timeout");
+            Limit = config.HasPath("threads-in-tab") ? new ThreadLimit(config.GetInt("threads-in-tab"), process) : null;
         }
 
-        protected override void ExecuteTask(IRunnable run) => _loop.Post(_process, run);
+        public ThreadLimit? Limit { get; }
+
+        protected override void ExecuteTask(IRunnable run)
+        {
+            if (Limit is null)
+            {
+                _loop.Post(_process, run);
+            }
+            else
+            {
+                Limit.Post(run);
+            }
+        }
 
         protected override void Shutdown()
         {

@@ -18,6 +18,9 @@ public sealed class LoopThreads : IThreads
 
     public bool HasBlockedCall => EventLoop.Current.Thread.Outermost is not null;
 
+    /// <summary>Called before a process's <c>Main</c>, whose thread never takes the work of the pool.</summary>
+    public static void KeepThread() => EventLoop.Current.Thread.Holds++;
+
     public void Block(Task awaited, Action continuation) => EventLoop.Current.Thread.Block(awaited, continuation);
 
     public Task RunHandler(Func<Task> handler)

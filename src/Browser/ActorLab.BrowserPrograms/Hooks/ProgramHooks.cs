@@ -40,14 +40,35 @@ public static class ProgramHooks
         return system;
     }
 
-    /// <summary>A dispatcher may be defined anywhere in the settings. It keeps its name and its throughput.</summary>
+    /// <summary>A dispatcher may be defined anywhere in the settings. It keeps its name, its throughput and its threads.</summary>
     [Hook("Akka.Dispatch.Dispatchers", "ConfiguratorFrom(Config)", "Akka", IsBefore = true)]
     public static void ConfigureDispatcher(object dispatchers, ref Config config)
     {
+        if (ThreadsOf(config) is > 0 and var threads)
+        {
+            config = ConfigurationFactory.ParseString($"threads-in-tab = {threads}").WithFallback(config);
+        }
+
         if (OwnDispatchers.Contains(config.GetString("type")))
         {
             var onTheLoop = SettingRules.OfEverySystem.GetString("dispatcher");
             config = ConfigurationFactory.ParseString($"type = \"{onTheLoop}\"").WithFallback(config);
         }
+    }
+
+    /// <returns>The most threads that a dispatcher of the program's actors has on any machine; 0 if it has no fixed number.</returns>
+    private static int ThreadsOf(Config dispatcher)
+    {
+        var id = dispatcher.GetString("id", "");
+        var isOfAkka = id.StartsWith("akka.", StringComparison.Ordinal) && id != Akka.Dispatch.Dispatchers.DefaultDispatcherId;
+        var isFixed = dispatcher.GetString("type") switch
+        {
+            "ForkJoinDispatcher" => true,
+            "PinnedDispatcher" or "TaskDispatcher" or "SynchronizedDispatcher" => false,
+            _ => dispatcher.GetString("executor") == "fork-join-executor",
+        };
+        return isOfAkka || !isFixed
+            ? 0
+            : dispatcher.GetInt("dedicated-thread-pool.thread-count", dispatcher.GetInt("fork-join-executor.parallelism-max"));
     }
 }

@@ -234,6 +234,7 @@ internal sealed class ProgramProcess
     private async Task RunMain()
     {
         var main = Start.Program.EntryPoint!;
+        LoopThreads.KeepThread();
         try
         {
             object[] arguments = main.GetParameters().Length == 0 ? [] : [Start.Manifest.Arguments.ToArray()];

@@ -11,20 +11,24 @@ namespace ActorLab.Playground;
 /// </summary>
 public static class GuardCalls
 {
-    public static void AddTo(ModuleDefinition module)
+    /// <returns>The cluster's assembly.</returns>
+    public static AssemblyNameReference AddTo(ModuleDefinition module)
     {
         var cluster = new AssemblyNameReference("ActorLab.BrowserCluster", typeof(GuardCalls).Assembly.GetName().Version);
         module.AssemblyReferences.Add(cluster);
         var guard = new TypeReference(cluster.Name, "CodeGuard", module, cluster);
+        var blocks = module.GetTypeReferences().Any(type => type.FullName == typeof(Waits).FullName);
+        var returns = blocks ? new TypeReference(cluster.Name, "ThreadReturns", module, cluster) : null;
         foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody))
         {
-            Guard(method, guard);
+            Guard(method, guard, returns);
         }
 
         ReplacedCalls.Redirect(module, cluster);
+        return cluster;
     }
 
-    private static void Guard(MethodDefinition method, TypeReference guard)
+    private static void Guard(MethodDefinition method, TypeReference guard, TypeReference? returns)
     {
         var points = method.DebugInformation.SequencePoints.Where(point => !point.IsHidden).ToList();
         if (points.Count == 0)
@@ -48,17 +52,23 @@ public static class GuardCalls
         // Akka also calls an actor's properties, such as its Timers.
         if (!method.IsSpecialName)
         {
-            var firstStatement = points.Find(point => point.EndLine > point.StartLine || point.EndColumn > point.StartColumn + 1);
+            var firstStatement = points.Find(IsStatement);
             calls.Add((body.Instructions[0], "MayHandle", firstStatement ?? points[0]));
         }
 
         var marks = MarksOf(body, points);
+        var returnChecks = returns is null ? [] : ReturnChecksOf(method, points);
         body.SimplifyMacros();
         foreach (var read in body.Instructions.Where(ReadsFactOfMachine).ToList())
         {
             var fact = ((MethodReference)read.Operand).ReturnType;
             var vary = new MethodReference("Vary", fact, guard) { Parameters = { new(fact) } };
             body.GetILProcessor().InsertAfter(read, Instruction.Create(OpCodes.Call, vary));
+        }
+
+        foreach (var (before, check) in returnChecks)
+        {
+            Rewriting.CallBefore(body.GetILProcessor(), before, new MethodReference(check, types.Void, returns));
         }
 
         var statement = new FieldReference("Statement", types.String, guard);
@@ -72,6 +82,22 @@ public static class GuardCalls
             var called = new MethodReference(check, types.Void, guard) { Parameters = { new(types.String), new(types.Int32) } };
             Rewriting.CallBefore(body.GetILProcessor(), before, called, place.Document.Url, place.StartLine);
         }
+    }
+
+    /// <summary>A brace has a sequence point too.</summary>
+    private static bool IsStatement(SequencePoint point) => point.EndLine > point.StartLine || point.EndColumn > point.StartColumn + 1;
+
+    private static List<(Instruction Before, string Check)> ReturnChecksOf(MethodDefinition method, List<SequencePoint> points)
+    {
+        // Akka may read an actor's properties after its handler has returned.
+        var starts = points.Where(point => IsStatement(point) && !method.IsGetter).Select(point => point.Offset).ToHashSet();
+        return
+        [
+            .. from instruction in method.Body.Instructions
+               let check = starts.Contains(instruction.Offset) ? "BeginStatement" : ThreadCalls.ReturnCheckFor(instruction, method)
+               where check is not null
+               select (instruction, check),
+        ];
     }
 
     /// <summary>A statement is marked where it begins, and again after a call or an await, during which other code has run.</summary>
@@ -117,6 +143,8 @@ public static class GuardCalls
         MethodReference { DeclaringType.Name: nameof(Waits) } => "MayBlock",
         MethodReference { Name: "ReadLine" or "ReadKey" or "Read" or "get_In", DeclaringType.FullName: "System.Console" } => "MayBlock",
         MethodReference method when ReplacedCalls.OwnerOf(method) is not null => "MayBlock",
+        MethodReference { Name: "get_Value", DeclaringType.Name: "Lazy`1" } => "MayBlock",
+        _ when ThreadCalls.UsesLock(instruction) => "MayBlock",
         MethodReference { DeclaringType.FullName: "System.Diagnostics.Stopwatch" } => "ReadClock",
         MethodReference { Name: "get_Now" or "get_UtcNow" or "GetUtcNow" or "get_TickCount" or "get_TickCount64" } => "ReadClock",
         _ => null,

@@ -17,9 +17,10 @@ public static class ProgramAssembly
     public static byte[] Prepare(byte[] image, Func<string, byte[]> read) => Rewriting.Apply(image, read, module =>
     {
         SkipBlockingEntryPoint(module);
-        GuardCalls.AddTo(module);
+        var cluster = GuardCalls.AddTo(module);
         new HashCallRewriter(module).Rewrite();
         new StaticFieldRewriter(module, DefinitionOf, isShared: _ => false).Rewrite();
+        ThreadCalls.Redirect(module, cluster);
     });
 
     /// <summary>The entry point of an async <c>Main</c> only calls it and waits, which would hold up the whole tab.</summary>

@@ -35,7 +35,7 @@ internal static class ReplacedCalls
         }
     }
 
-    private static MethodReference ReplacementOf(MethodReference method, TypeReference owner)
+    public static MethodReference ReplacementOf(MethodReference method, TypeReference owner)
     {
         var replacement = new MethodReference(method.Name.Replace("get_", "", StringComparison.Ordinal), method.ReturnType, owner);
         if (method.HasThis)

@@ -24,26 +24,30 @@ internal static class Rewriting
     /// <summary>Calls a static method that takes a file and a line. The body must have no short jumps.</summary>
     public static void CallBefore(ILProcessor code, Instruction instruction, MethodReference called, string file, int line)
     {
-        LoadBefore(code, instruction, file);
+        PutBefore(code, instruction, OpCodes.Ldstr, file);
         code.InsertAfter(instruction, code.Create(OpCodes.Call, called));
         code.InsertAfter(instruction, code.Create(OpCodes.Ldc_I4, line));
     }
 
+    /// <summary>Calls a static method without parameters. The body must have no short jumps.</summary>
+    public static void CallBefore(ILProcessor code, Instruction instruction, MethodReference called) =>
+        PutBefore(code, instruction, OpCodes.Call, called);
+
     /// <summary>Stores a text in a static field. The body must have no short jumps.</summary>
     public static void StoreBefore(ILProcessor code, Instruction instruction, FieldReference field, string text)
     {
-        LoadBefore(code, instruction, text);
+        PutBefore(code, instruction, OpCodes.Ldstr, text);
         code.InsertAfter(instruction, code.Create(OpCodes.Stsfld, field));
     }
 
-    /// <summary>Jumps lead to the instruction, so it becomes the one that loads the text, and a copy of it follows.</summary>
-    private static void LoadBefore(ILProcessor code, Instruction instruction, string text)
+    /// <summary>Jumps lead to the instruction, so it becomes the new one, and a copy of it follows.</summary>
+    private static void PutBefore(ILProcessor code, Instruction instruction, OpCode added, object operand)
     {
         var copy = code.Create(OpCodes.Nop);
         copy.OpCode = instruction.OpCode;
         copy.Operand = instruction.Operand;
-        instruction.OpCode = OpCodes.Ldstr;
-        instruction.Operand = text;
+        instruction.OpCode = added;
+        instruction.Operand = operand;
         code.InsertAfter(instruction, copy);
     }
 

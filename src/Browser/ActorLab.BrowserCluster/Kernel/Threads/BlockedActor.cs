@@ -63,6 +63,7 @@ public sealed class BlockedActor
         {
             Loop.BlockedActors[cell] = actor = new BlockedActor(cell);
             AkkaInternals.SuspendMailbox.Call(cell.Dispatcher, cell);
+            (cell.Dispatcher as ILimitedDispatcher)?.Limit?.Take();
         }
 
         if (Loop.Thread.Outermost is null)
@@ -83,6 +84,7 @@ public sealed class BlockedActor
         }
 
         Loop.BlockedActors.Remove(_cell);
+        (_cell.Dispatcher as ILimitedDispatcher)?.Limit?.Release();
         AkkaInternals.ResumeMailbox.Call(_cell.Dispatcher, _cell);
         (ThreadContext.None with { Cell = _cell }).Restore();
         while (_putOff.TryDequeue(out var work))

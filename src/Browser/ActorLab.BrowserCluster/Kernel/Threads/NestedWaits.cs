@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace ActorLab.BrowserCluster;
 
 /// <summary>
@@ -10,6 +12,24 @@ internal sealed class NestedWaits
 
     private readonly List<Wait> _waits = [];
     private TimeSpan _lastStep;
+
+    /// <summary>A browser takes the items of a <see cref="Parallel"/> loop in turn, so an item that blocks delays the others.</summary>
+    /// <param name="thread">Its wait has just ended.</param>
+    /// <param name="waited">How long that took.</param>
+    /// <param name="hasTimedOut">If so, it may have waited for another item.</param>
+    public static void RequireNoSiblingHeldUp(VirtualThread thread, TimeSpan waited, bool hasTimedOut)
+    {
+        var callers = new StackTrace().GetFrames().Select(frame => frame.GetMethod()?.DeclaringType)
+            .SkipWhile(type => type == typeof(NestedWaits) || type == typeof(EventLoop)).TakeWhile(type => type != typeof(EventLoop));
+        if (callers.Any(type => type?.FullName?.StartsWith("System.Threading.Tasks.Parallel", StringComparison.Ordinal) == true))
+        {
+            thread.InParallelLoops += waited;
+            if (hasTimedOut || thread.InParallelLoops > MaxDelay)
+            {
+                CodeGuard.RefuseThreads("blocks in a Parallel loop, and the page takes its items one at a time");
+            }
+        }
+    }
 
     /// <param name="place">Null if it is not the reader's code that waits.</param>
     /// <param name="deadline">When the wait ends at the latest.</param>

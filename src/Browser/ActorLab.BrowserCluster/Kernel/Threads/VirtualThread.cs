@@ -1,4 +1,5 @@
 using ActorLab.Agent;
+using Akka.Actor.Internal;
 
 namespace ActorLab.BrowserCluster;
 
@@ -10,16 +11,30 @@ namespace ActorLab.BrowserCluster;
 /// </summary>
 internal sealed class VirtualThread
 {
+    private (string File, int Line) _blockedAt;
+
     /// <summary>The last call that has blocked since the thread went on; null if none has.</summary>
     public Call? Outermost { get; set; }
 
+    /// <summary>While it is not 0, a real thread could not take other work: it blocks, or it is the main thread of its process.</summary>
+    public int Holds { get; set; }
+
+    /// <summary>The context with which an async twin has just ended. A synchronous method leaves its context to its caller.</summary>
+    public ExecutionContext? ReturnedContext { get; set; }
+
+    /// <summary>How long it has blocked in the items of <see cref="Parallel"/> loops.</summary>
+    public TimeSpan InParallelLoops { get; set; }
+
     public void Block(Task awaited, Action continuation)
     {
+        Holds++;
+        ThreadReturns.AreOpen = true;
         var context = ThreadContext.Capture();
         var actor = context.Cell is null ? null : BlockedActor.Hold(context.Cell);
         var call = new Call(awaited, continuation, context, actor, context.Cell?.CurrentMessage);
         if (Outermost is null)
         {
+            _blockedAt = CodeGuard.Place ?? _blockedAt;
             ResumeWhenReady(call);
         }
         else
@@ -28,6 +43,30 @@ internal sealed class VirtualThread
         }
 
         Outermost = call;
+    }
+
+    /// <summary>Waits on the page's real stack until the calls that have blocked would have returned.</summary>
+    public void AwaitBlockedCalls()
+    {
+        var loop = EventLoop.Current;
+        var cell = InternalCurrentActorCellKeeper.Current;
+        var message = cell?.CurrentMessage;
+        var actor = cell is null ? null : BlockedActor.Hold(cell);
+        var hasReturned = false;
+        CodeGuard.MayBlock(_blockedAt.File, _blockedAt.Line);
+        Block(Task.CompletedTask, () => hasReturned = true);
+        while (!hasReturned)
+        {
+            loop.RunUntil(loop.Now + TimeSpan.FromSeconds(1), () => hasReturned);
+            CodeGuard.RequireNotBlockedLong(loop.Now, _blockedAt);
+        }
+
+        Outermost = null;
+        if (actor is not null)
+        {
+            AkkaInternals.MessageInHand.Set(cell!, message);
+            loop.Post(loop.Process, new Action(actor.Release)); // The handler has not ended yet.
+        }
     }
 
     private void ResumeWhenReady(Call call)
@@ -62,6 +101,7 @@ internal sealed class VirtualThread
     private Call? Run(Call call)
     {
         Outermost = null;
+        Holds--;
         call.Context.Restore();
         try
         {
