@@ -1,6 +1,6 @@
 // Measures what the record of messages costs in the browser: the bank with and without it, by turns.
 // After the address, it takes the parts to run: cost, crowd and hour. Without a name, it runs the first.
-import { address, launch, report, timed } from "./browser.mjs";
+import { address, launch, processorMillis, report, timed } from "./browser.mjs";
 
 const ROUNDS = 7;
 const WARM_SECONDS = 10;
@@ -18,29 +18,22 @@ const ask = request => page.evaluate(sent => document.querySelector("run-player[
 /** @type {(rate: number, recordsMessages: boolean) => Promise<unknown>} */
 const open = (rate, recordsMessages) => ask({ do: "open", recordsMessages, saved: { setup: { name: "akka", values: { rate } } } });
 
-const devTools = await browser.newBrowserCDPSession();
-
-/** Of all the browser's processes. The page is paused, so only its engine works. */
-async function processorSeconds() {
-  const { processInfo } = await devTools.send("SystemInfo.getProcessInfo");
-  return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
-}
-
+/** The page is paused, so only its engine works. */
 async function cost() {
   for (const rate of [4, 100]) {
     const ratios = [];
     const hashes = new Set();
     for (let round = 0; round < ROUNDS; round++) {
-      const seconds = new Map();
+      const millis = new Map();
       for (const records of round % 2 ? [true, false] : [false, true]) {
         await open(rate, records);
         await ask({ do: "go", time: WARM_SECONDS * 1e6 });
-        const start = await processorSeconds();
+        const start = await processorMillis(browser);
         await ask({ do: "go", time: (WARM_SECONDS + MEASURED_SECONDS) * 1e6 });
-        seconds.set(records, await processorSeconds() - start);
+        millis.set(records, await processorMillis(browser) - start);
         hashes.add((await ask({ do: "report" })).traceHash);
       }
-      ratios.push(100 * seconds.get(true) / seconds.get(false));
+      ratios.push(100 * millis.get(true) / millis.get(false));
     }
     report(`${rate} requests a second, with the record to without`, ratios, "%");
     console.log(`  ${hashes.size} trace hash in all these runs`);

@@ -34,6 +34,12 @@ export async function timed(work) {
   return performance.now() - start;
 }
 
+/** @param {import("playwright-core").Browser} browser What all its processes have used so far. */
+export async function processorMillis(browser) {
+  const { processInfo } = await (await browser.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
+  return 1000 * processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+}
+
 /** @param {object} saved A run. */
 export const linkTo = saved => `${address}#1/${deflateSync(JSON.stringify({ saved })).toString("base64url")}`;
 

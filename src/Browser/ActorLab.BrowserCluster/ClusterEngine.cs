@@ -79,7 +79,7 @@ public sealed class ClusterEngine(
         var branch = saved.Count("branch") ?? 0;
         var at = saved.Count("at") ?? int.MaxValue;
         string? trouble = null;
-        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")), Application, report, request.RecordsMessages);
+        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")), Application, report, request.RecordsMessages) { CanBeStopped = true };
         foreach (var moves in branches)
         {
             Run.GoTo(0);

@@ -15,6 +15,8 @@ internal sealed class ProgramRun : IApplicationRun
     private const string NoSeeds =
         "The program names no seed nodes, so its nodes form no cluster. Set akka.cluster.seed-nodes, or press Join the nodes.";
 
+    private const string VirtualTimes = "Times that the program prints are virtual: they do not measure its speed.";
+
     /// <summary>Somebody who starts a server and then its client takes a moment between the two.</summary>
     private static readonly TimeSpan BetweenPrograms = TimeSpan.FromSeconds(1);
 
@@ -148,6 +150,7 @@ internal sealed class ProgramRun : IApplicationRun
             Program = new ProgramFrame([.. _settings.Replaced], reading, Clients?.Phase ?? ClientsPhase.None)
             {
                 CanJoin = canJoin,
+                ClockRemark = _cluster.Loop.IsClockRead && Log.Printed.Count > 0 && !_program.IsPrecompiledBank ? VirtualTimes : null,
                 Forms = Web?.Forms,
             },
         };

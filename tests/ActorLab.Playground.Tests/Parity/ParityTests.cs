@@ -49,6 +49,28 @@ public sealed class ParityTests(PageProcess page) : IClassFixture<PageProcess>
     public Task More_generated_actors_print_the_same(int seed) => Generated_actors_print_the_same_in_the_tab_and_on_real_threads(seed);
 
     [Fact]
+    public async Task A_busy_program_takes_a_typed_line_and_its_link_gives_the_line_at_the_same_message()
+    {
+        var files = ParityProgram.FilesOf("""
+            var a = Start().ActorOf<A>();
+            await Task.Delay(TimeSpan.FromSeconds(0.95) - (DateTime.UtcNow - DateTime.UnixEpoch));
+            a.Tell(0);
+            await Hear(a, Console.ReadLine());
+            class A : ReceiveActor
+            {
+                int count;
+                public A() { Receive<int>(m => Self.Tell(count = m + 1)); Receive<string>(_ => Sender.Tell(count)); }
+            }
+            """);
+        var run = TabRun.Of(files, 2, new TypedLine(1, "program input now"));
+
+        var first = await page.Play(run);
+
+        Assert.InRange(int.Parse(Assert.Single(first.Printed), System.Globalization.CultureInfo.InvariantCulture), 50_000, 200_000);
+        Assert.Equal(first.Printed, (await page.Play(run with { IsFromLink = true })).Printed);
+    }
+
+    [Fact]
     public async Task A_process_cannot_read_a_class_that_only_its_peer_has()
     {
         var files = TwoProcesses(shared: "", clientOnly: "public record Hello(string Name);");

@@ -19,6 +19,9 @@ internal sealed record TabRun(string Code, int Seconds, TypedLine[] Lines)
 
     private static ClusterSetup Setup => new(Seed: 1, Nodes: 3, Accounts: 30, Rate: 4, Hocon: null);
 
+    /// <summary>Whether the outcome is that of a second run, from the first one's link.</summary>
+    public bool IsFromLink { get; init; }
+
     public static TabRun Of(Dictionary<string, string> files, int seconds, params TypedLine[] lines)
     {
         lock (Compiler)
@@ -32,7 +35,7 @@ internal sealed record TabRun(string Code, int Seconds, TypedLine[] Lines)
     /// <summary>Only for the <see cref="PageProcess"/>.</summary>
     public TabOutcome Play()
     {
-        var run = new BrowserCluster.ClusterRun(Setup, new ProgramApplication(Compiled.Parse(Code)), _ => { });
+        var run = Open();
         var answers = new List<Func<IEnumerable<Output>>>();
         var waiting = new Queue<TypedLine>(Lines);
         while (run.Now.Time < Seconds * 1e6 && run.Now.Ending is null)
@@ -48,6 +51,13 @@ internal sealed record TabRun(string Code, int Seconds, TypedLine[] Lines)
             }
         }
 
+        if (IsFromLink)
+        {
+            var moves = TimedMove.UpTo(run.Now, run.Now.Time);
+            run = Open();
+            run.Restore(moves);
+        }
+
         var log = run.Cluster.Log!;
         string?[] shown =
         [
@@ -55,8 +65,12 @@ internal sealed record TabRun(string Code, int Seconds, TypedLine[] Lines)
             .. answers.SelectMany(outputs => outputs()).Select(ClusterScript.TextOf),
             .. run.Now.Akka.Explanation.Select(sentence => sentence.Text),
             .. run.Now.Verdicts.Select(verdict => $"{verdict.Name}: {verdict.Verdict}. {verdict.Sentence}"),
+            .. run.Branch.Select(moment => moment.Progress).OfType<string>(),
+            run.Now.Akka.Program?.ClockRemark,
             run.Now.Ending,
         ];
         return new([.. log.Printed.Where(line => line.Kind == PrintedAs.Console).Select(line => line.Text)], string.Join('\n', shown));
     }
+
+    private BrowserCluster.ClusterRun Open() => new(Setup, new ProgramApplication(Compiled.Parse(Code)), _ => { }) { CanBeStopped = true };
 }

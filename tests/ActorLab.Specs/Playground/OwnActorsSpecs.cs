@@ -131,10 +131,13 @@ public sealed class OwnActorsSpecs
         await page.RunWith("App/Actors.cs", "Receive<Job>(Work);", "ReceiveAsync<Job>(job => Task.Delay(-1));");
         await page.GoToSecond(25);
         await page.Shows("program-console li", "20 s in an await");
+        await page.RunWith("App/Actors.cs", Handler, Handler + "Self.Tell(job); return;");
+        await page.Shows("akka-progress", "The program is busy");
+        await page.ClickAsync("akka-progress button");
+        await page.Shows("run-transport .primary", "Play");
         foreach (var (code, sentence) in new[]
         {
             ("while (true) { try { while (true) { } } catch { } }", "is still in a loop"),
-            ("Self.Tell(job); return;", "is in a loop of messages"),
             ("int Deep(int n) => Deep(n + 1) + 1; Deep(0);", "has filled the stack"),
         })
         {

@@ -61,11 +61,11 @@ public sealed partial class MessageRecorder
     public void HasStopped(ActorCell cell)
     {
         var actor = ActorOf(cell, Thread);
-        var keeps = actor.Kind is PlaceKind.Region or PlaceKind.Shard or PlaceKind.Proxy;
-        foreach (var posted in actor.Waiting.Concat(keeps ? actor.Kept : []).Where(posted => posted.Hop.Is(HopTraits.Own)))
+        LoseAll(actor, actor.Stash, "stash");
+        LoseAll(actor, actor.Mailbox, "mailbox");
+        if (actor.Kind is PlaceKind.Region or PlaceKind.Shard or PlaceKind.Proxy)
         {
-            var where = posted.IsStashed ? "stash" : actor.Waiting.Contains(posted) ? "mailbox" : "buffer";
-            Write(HopEvent.Lost, actor.Place, posted.Hop, $"{actor.Place.Title()} has stopped with it in its {where}{WhyStopped(actor)}");
+            LoseAll(actor, actor.Kept, "buffer");
         }
 
         if (actor.Kind != PlaceKind.Plumbing)
@@ -73,7 +73,8 @@ public sealed partial class MessageRecorder
             Write(HopEvent.Stopped, actor.Place, null, actor.WhyStops);
         }
 
-        actor.Waiting.Clear();
+        actor.Mailbox.Clear();
+        actor.Stash.Clear();
         actor.Kept.Clear();
         _actors.Stop(actor);
     }
@@ -114,5 +115,16 @@ public sealed partial class MessageRecorder
         }
 
         thread.Becoming = null;
+    }
+
+    private void LoseAll(WatchedActor actor, IReadOnlyList<PostedMessage> messages, string where)
+    {
+        for (var place = 0; place < messages.Count; place++)
+        {
+            if (messages[place].Hop is var hop && hop.Is(HopTraits.Own))
+            {
+                Write(HopEvent.Lost, actor.Place, hop, $"{actor.Place.Title()} has stopped with it in its {where}{WhyStopped(actor)}");
+            }
+        }
     }
 }

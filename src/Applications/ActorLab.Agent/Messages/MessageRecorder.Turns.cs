@@ -23,7 +23,7 @@ public sealed partial class MessageRecorder
             return;
         }
 
-        var posted = actor.Waiting.Count == 0 ? null : actor.Take(message) ?? TakeCopy(actor, message);
+        var posted = actor.Take(message) ?? TakeCopy(actor, message);
         actor.InHand = posted;
         actor.IsHandling = true;
         actor.HasHandedOn = false;
@@ -107,8 +107,7 @@ public sealed partial class MessageRecorder
             var isByAkka = Inspected.InternalStash.Peek(InstanceOf(actor)) == stash;
             var waitsFor = ActorTree.IsRecovering(actor.Self) == true ? "it has recovered" : "the journal answers";
             actor.Outcome = (HopEvent.Stashed, isByAkka ? $"until {waitsFor}" : null);
-            posted.IsStashed = true;
-            actor.Waiting.Add(posted);
+            actor.Stash.Add(posted);
         }
     }
 
@@ -148,9 +147,8 @@ public sealed partial class MessageRecorder
 
     /// <summary>With <c>serialize-messages = on</c>, a mailbox has a copy of what was told.</summary>
     private static PostedMessage? TakeCopy(WatchedActor actor, object message) =>
-        actor.Cell!.System.Settings.SerializeAllMessages
-        && actor.Waiting.Find(posted => !posted.IsStashed && posted.Message.GetType() == message.GetType()) is { } original
-        && actor.Waiting.Remove(original)
+        actor.Mailbox.Count > 0 && actor.Cell!.System.Settings.SerializeAllMessages
+        && actor.Mailbox.Remove(posted => posted.Message.GetType() == message.GetType()) is { } original
             ? new PostedMessage(message, message, original.Hop, actor)
             : null;
 
@@ -203,14 +201,14 @@ public sealed partial class MessageRecorder
     private void NoticeDeadLetter(RecordedThread thread, object content, IActorRef? recipient)
     {
         if (thread.Last is { } last && last.Content == content && ReferenceEquals(last.Receiver.Self, recipient)
-            && last.Receiver.Waiting.Remove(last))
+            && last.Receiver.Mailbox.RemoveIfLast(last))
         {
             Write(HopEvent.Lost, last.Receiver.Place, last.Hop, $"the mailbox of {last.Receiver.Place.Name} did not take it");
         }
         else if (Running(thread) is { InHand: { } posted, HasHandedOn: false } actor && posted.Content == content
             && (actor.Kind is PlaceKind.Region or PlaceKind.Shard or PlaceKind.Proxy || actor.Outcome?.What == HopEvent.Stashed))
         {
-            actor.Waiting.Remove(posted);
+            actor.Stash.RemoveIfLast(posted);
             actor.Outcome = (HopEvent.Lost, $"{actor.Place.Name} has dropped it as a dead letter");
         }
     }

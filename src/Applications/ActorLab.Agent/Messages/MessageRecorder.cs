@@ -33,6 +33,9 @@ public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? 
     /// <summary>Gives the ids of hops where several recorders share them; null if it counts alone.</summary>
     public Func<int>? NewHopId { get; init; }
 
+    /// <summary>How many hops it has recorded, if it counts alone.</summary>
+    public int HopCount => _lastHop;
+
     /// <summary>Null for code outside the actors.</summary>
     public WatchedActor? RunningActor => Running(Thread);
 
@@ -263,7 +266,7 @@ public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? 
         if (receiver is { HasStopped: false })
         {
             thread.Last = new PostedMessage(message, content, hop, receiver);
-            receiver.Waiting.Add(thread.Last);
+            receiver.Mailbox.Add(thread.Last);
         }
         else if (receiver is not null)
         {

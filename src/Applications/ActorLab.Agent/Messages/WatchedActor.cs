@@ -16,8 +16,6 @@ public sealed class PostedMessage(object message, object content, Hop hop, Watch
     public Hop Hop => hop;
 
     public WatchedActor Receiver => receiver;
-
-    public bool IsStashed { get; set; }
 }
 
 /// <summary>What a <see cref="MessageRecorder"/> keeps about a living actor.</summary>
@@ -42,8 +40,11 @@ public sealed class WatchedActor(ActorPlace place, IActorRef self)
 
     public bool HasStopped { get; set; }
 
-    /// <summary>Its mailbox and its stash, the oldest first.</summary>
-    public List<PostedMessage> Waiting { get; } = [];
+    /// <summary>The oldest first.</summary>
+    public FrontList<PostedMessage> Mailbox { get; } = [];
+
+    /// <summary>The oldest first. A message stays here until it is taken again.</summary>
+    public FrontList<PostedMessage> Stash => field ??= [];
 
     /// <summary>The program's messages that an actor of Akka's has taken, and has not handed on.</summary>
     public List<PostedMessage> Kept => field ??= [];
@@ -87,32 +88,19 @@ public sealed class WatchedActor(ActorPlace place, IActorRef self)
     /// <summary>Of a stream: as they were last recorded.</summary>
     public StreamStage[] Stages { get; set; } = [];
 
-    /// <summary>A stashed message may come back without its envelope. One that was not stashed goes first.</summary>
-    public PostedMessage? Take(object message)
+    /// <returns>Null for a message that was not recorded.</returns>
+    public PostedMessage? Take(object message) => Mailbox.First?.Message == message ? Mailbox.RemoveFirst() : TakeOutOfTurn(message);
+
+    /// <summary>A stashed message may come back without its envelope.</summary>
+    private PostedMessage? TakeOutOfTurn(object message)
     {
-        var found = -1;
-        for (var i = 0; i < Waiting.Count; i++)
+        if (Stash.First is { } oldest && IsBack(oldest))
         {
-            var posted = Waiting[i];
-            if (!posted.IsStashed && posted.Message == message)
-            {
-                found = i;
-                break;
-            }
-
-            if (found < 0 && posted.IsStashed && (posted.Message == message || posted.Content == message))
-            {
-                found = i;
-            }
+            return Stash.RemoveFirst();
         }
 
-        if (found < 0)
-        {
-            return null;
-        }
+        return Mailbox.Count + Stash.Count == 0 ? null : Mailbox.Remove(posted => posted.Message == message) ?? Stash.Remove(IsBack);
 
-        var taken = Waiting[found];
-        Waiting.RemoveAt(found);
-        return taken;
+        bool IsBack(PostedMessage stashed) => stashed.Message == message || stashed.Content == message;
     }
 }

@@ -45,6 +45,9 @@ public sealed record ProgramFrame(string[] Replaced, string[] Reading, ClientsPh
     /// <summary>Whether it names no seed nodes, and has a node that the reader can still join to a cluster.</summary>
     public bool CanJoin { get; init; }
 
+    /// <summary>What a reader must know about the times that the program may have printed; null if it has read no clock.</summary>
+    public string? ClockRemark { get; init; }
+
     /// <summary>In a browser, the routes of the program's web servers.</summary>
     public Agent.RequestForm[]? Forms { get; init; }
 }

@@ -83,7 +83,7 @@ public sealed class ActorFolding
         _ => 2,
     };
 
-    private static QueueFrame? QueueOf(List<Hop> hops) => hops.Count == 0
+    private static QueueFrame? QueueOf(FrontList<Hop> hops) => hops.Count == 0
         ? null
         : new([.. hops.Take(MaxQueued).Select(hop => new FieldFrame($"{hop.Id}", SafeText.Shorten(hop.Message.Label, 20), "warn"))],
             hops.Count);

@@ -13,10 +13,10 @@ public sealed class ActorState(ActorPlace place, object owner)
 
     public ActorGlimpse? Glimpse { get; set; }
 
-    public List<Hop> Mailbox { get; private init; } = [];
+    public FrontList<Hop> Mailbox { get; private init; } = [];
 
     /// <summary>Also the buffer of a region or a proxy.</summary>
-    public List<Hop> Stash { get; private init; } = [];
+    public FrontList<Hop> Stash { get; private init; } = [];
 
     /// <summary>The step at which its handler has reached an <c>await</c>, while it waits there.</summary>
     public MessageStep? Awaits { get; set; }
@@ -28,11 +28,31 @@ public sealed class ActorState(ActorPlace place, object owner)
 
     public bool HasStopped => Life?.What == HopEvent.Stopped;
 
+    /// <summary>Removes a message from its mailbox or its stash.</summary>
+    public void Remove(int hop)
+    {
+        if (Mailbox.First?.Id == hop)
+        {
+            Mailbox.RemoveFirst();
+        }
+        else if (Stash.First?.Id == hop)
+        {
+            Stash.RemoveFirst();
+        }
+        else if (!Remove(Mailbox, hop))
+        {
+            Remove(Stash, hop);
+        }
+    }
+
+    /// <returns>Whether the message was there.</returns>
+    public static bool Remove(FrontList<Hop> hops, int id) => hops.Remove(hop => hop.Id == id) is not null;
+
     public ActorState CopyFor(object newOwner) => new(place, newOwner)
     {
         Glimpse = Glimpse,
-        Mailbox = [.. Mailbox],
-        Stash = [.. Stash],
+        Mailbox = Mailbox.Copy(),
+        Stash = Stash.Copy(),
         Awaits = Awaits,
         Life = Life,
         Stages = Stages,
@@ -110,18 +130,6 @@ public sealed class ActorsState
         return next;
     }
 
-    private static void Remove(List<Hop> hops, int id)
-    {
-        for (var place = 0; place < hops.Count; place++)
-        {
-            if (hops[place].Id == id)
-            {
-                hops.RemoveAt(place);
-                return;
-            }
-        }
-    }
-
     private void Apply(MessageStep step)
     {
         var hop = step.Hop;
@@ -135,9 +143,7 @@ public sealed class ActorsState
                 Enqueue(step.Actor, hop!);
                 break;
             case HopEvent.Taken:
-                var taker = Add(step.Actor);
-                Remove(taker.Mailbox, hop!.Id);
-                Remove(taker.Stash, hop.Id);
+                Add(step.Actor).Remove(hop!.Id);
                 break;
             case HopEvent.Stashed or HopEvent.Buffered:
                 Add(step.Actor).Stash.Add(hop!);
@@ -147,12 +153,7 @@ public sealed class ActorsState
                 break;
             case HopEvent.Lost or HopEvent.Unseen:
                 Land(hop!);
-                if (Change(step.Actor) is { } loser)
-                {
-                    Remove(loser.Mailbox, hop!.Id);
-                    Remove(loser.Stash, hop.Id);
-                }
-
+                Change(step.Actor)?.Remove(hop!.Id);
                 break;
             case HopEvent.Started or HopEvent.Restarted or HopEvent.Threw:
                 Add(step.Actor).Life = step;
@@ -195,7 +196,7 @@ public sealed class ActorsState
         var source = hop.Is(HopTraits.Timer) ? null : Add(hop.From);
         if (hop.Is(HopTraits.HandedOn) && source?.Stash.Count > 0)
         {
-            Remove(source.Stash, hop.Cause);
+            ActorState.Remove(source.Stash, hop.Cause);
         }
 
         if (hop.Is(HopTraits.Remote))

@@ -7,10 +7,10 @@ namespace ActorLab.BrowserCluster;
 public static class CodeGuard
 {
     private const int MaxRoundsInStep = 5_000_000;
-    private const int MaxStepsAtOneTime = 20_000;
     private const int MaxBlockedSeconds = 20;
 
     private const string WithThreads = "; lab play runs it as it is";
+    private const string InsteadOfBlocking = $"use await in an async handler, or PipeTo{WithThreads}";
 
     /// <summary>The interpreter's stack has a megabyte.</summary>
     private const int MaxStackBytes = 400_000;
@@ -22,16 +22,17 @@ public static class CodeGuard
     private static (string File, int Line) _place = ("", 0);
     private static string? _ending;
     private static TimeSpan _momentEnd;
-    private static TimeSpan _stepTime;
     private static long _stackStart;
     private static int _rounds;
-    private static int _stepsAtOneTime;
 
     /// <summary>Whether the run ends after the present step.</summary>
     public static bool IsStopped => _ending is not null;
 
     /// <summary>Whether the present step has run any of the reader's code.</summary>
     internal static bool HasRunInStep { get; private set; }
+
+    /// <summary>How many of the reader's methods the present step has entered.</summary>
+    internal static int CallsInStep { get; private set; }
 
     /// <summary>The virtual time at which the reader's code last ran.</summary>
     public static TimeSpan LastRun { get; private set; }
@@ -48,6 +49,7 @@ public static class CodeGuard
     public static void Enter(string file, int line)
     {
         MayBlock(file, line);
+        CallsInStep++;
         if (Math.Abs(StackPosition() - _stackStart) > MaxStackBytes)
         {
             Halt(_place, "has filled the stack: look for a method that calls itself without end");
@@ -71,7 +73,11 @@ public static class CodeGuard
         HasRunInStep = true;
     }
 
-    public static void ReadClock(string file, int line) => EventLoop.Current.TakeTime();
+    public static void ReadClock(string file, int line)
+    {
+        EventLoop.Current.IsClockRead = true;
+        EventLoop.Current.TakeTime();
+    }
 
     /// <summary>Gets a fact of the machine, such as the number of a thread, which is another in each <see cref="RunVariation"/>.</summary>
     public static int Vary(int fact) => unchecked(fact + (EventLoop.Current.Variation?.Salt ?? 0));
@@ -89,8 +95,8 @@ public static class CodeGuard
     {
         _momentEnd = end;
         _ending = null;
-        _stepsAtOneTime = 0;
         _stackStart = StackPosition();
+        CallsInStep = 0;
         HasRunInStep = false;
     }
 
@@ -109,23 +115,13 @@ public static class CodeGuard
             LastRun = now;
         }
 
-        if (now != _stepTime)
-        {
-            _stepTime = now;
-            _stepsAtOneTime = 0;
-        }
-
-        if (HasRunInStep && ++_stepsAtOneTime > MaxStepsAtOneTime)
-        {
-            Halt(_place, "is in a loop of messages or restarts, and time passes only when all actors rest: pace it with a timer");
-        }
-
         if (blocked is { } place)
         {
             RequireNotBlockedLong(now, place);
         }
 
         _rounds = 0;
+        CallsInStep = 0;
         HasRunInStep = false;
     }
 
@@ -133,8 +129,7 @@ public static class CodeGuard
     {
         if ((now - _momentEnd).TotalSeconds > MaxBlockedSeconds)
         {
-            var advice = $"use await in an async handler, or PipeTo{WithThreads}";
-            Halt(place, $"has blocked the page's only thread for {MaxBlockedSeconds} s: {advice}");
+            Halt(place, $"has blocked the page's only thread for {MaxBlockedSeconds} s: {InsteadOfBlocking}");
         }
     }
 
@@ -147,6 +142,13 @@ public static class CodeGuard
             Statement = statement;
         }
     }
+
+    internal static void RefuseToStayBusy() => Halt(
+        _place, $"is in a loop of messages or restarts, with no rest in {BusySpans.MaxUnwatched * BusySpans.Units:N0} of them: "
+        + "pace it with a timer");
+
+    internal static void RefuseToBlockWhileBusy((string File, int Line) place) => Halt(
+        place, $"has blocked the page's only thread for {BusySpans.MaxUnwatched * BusySpans.Units:N0} messages: {InsteadOfBlocking}");
 
     internal static void RefuseToWaitForThread()
     {

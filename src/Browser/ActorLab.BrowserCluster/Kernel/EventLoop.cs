@@ -72,6 +72,11 @@ public sealed class EventLoop
     /// <summary>Whether time passes for a step that keeps reading the clock. Akka's test kit does so when a limit is due.</summary>
     public bool EndsSpins { get; set; }
 
+    /// <summary>Whether the reader's code has read a clock.</summary>
+    public bool IsClockRead { get; set; }
+
+    public BusySpans Busy { get; } = new();
+
     public long Steps => _steps;
 
     public TimeSpan Now => new(_now);
@@ -174,6 +179,7 @@ public sealed class EventLoop
         var statement = CodeGuard.Statement;
         var cause = Recorded.Cause;
         var limit = _steps + MaxStepsAtOnce;
+        var spans = Busy.Count;
         var thread = Thread;
         var outerWaits = _waits.Begin(blocked, deadline, isDone);
         var began = Now;
@@ -194,10 +200,16 @@ public sealed class EventLoop
                     // A process that exits leaves its step by an exception.
                 }
 
+                var calls = CodeGuard.CallsInStep;
                 CodeGuard.BetweenSteps(Now, blocked);
                 if (_steps > limit)
                 {
                     throw new TimeoutException($"The nodes took {MaxStepsAtOnce:N0} steps without a rest, which is too much for a page.");
+                }
+
+                if (!work.Owner.IsDead && Busy.Add(_now, calls) && PassSpan(blocked, Busy.Count - spans) >= deadline)
+                {
+                    break;
                 }
             }
 
@@ -226,6 +238,23 @@ public sealed class EventLoop
 
     private void Arm(TimeSpan delay, Work work) => _timers.Enqueue(work, _now + Math.Min(delay.Ticks, long.MaxValue / 2));
 
+    /// <returns>The time after it. The timers that are due by then take their turn after the work that is ready.</returns>
+    private TimeSpan PassSpan((string File, int Line)? blocked, int spansOfWait)
+    {
+        if (blocked is { } place && spansOfWait > BusySpans.MaxUnwatched)
+        {
+            CodeGuard.RefuseToBlockWhileBusy(place);
+        }
+
+        _now += BusySpans.Length.Ticks;
+        while (_timers.TryPeek(out _, out var due) && due <= _now)
+        {
+            _ready.Enqueue(_timers.Dequeue());
+        }
+
+        return Now;
+    }
+
     private Work? Next(long deadline)
     {
         if (Variation is { IsDepthFirst: true })
@@ -243,6 +272,7 @@ public sealed class EventLoop
             return work;
         }
 
+        Busy.Rest();
         if (_timers.TryPeek(out _, out var due) && due <= deadline)
         {
             _now = Math.Max(_now, due);

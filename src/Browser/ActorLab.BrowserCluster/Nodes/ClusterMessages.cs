@@ -55,7 +55,7 @@ public sealed class ClusterMessages : IRecordedHost
         process.Journal.FaultOfWrite = Faults.OfWrite;
     }
 
-    /// <summary>Runs the nodes until a deadline.</summary>
+    /// <summary>Runs the nodes until a deadline, or to the end of one of their <see cref="BusySpans"/>.</summary>
     /// <param name="count">They halt earlier, at so many steps of <see cref="StepKinds.IsHalt"/>; null for no such limit.</param>
     /// <param name="deadline">The time of the next regular moment.</param>
     /// <returns>Whether they have halted at that step.</returns>
@@ -63,7 +63,8 @@ public sealed class ClusterMessages : IRecordedHost
     {
         Halts = 0;
         Recorder.Written = count is null && !Faults.NeedsSteps ? null : Notice; // Only a command makes the faults need steps.
-        _loop.RunUntil(deadline, count is null ? null : () => Halts >= count);
+        var spans = _loop.Busy.Count;
+        _loop.RunUntil(deadline, () => Halts >= count || _loop.Busy.Count > spans);
         Recorder.Written = Notice;
         return Halts >= count;
     }

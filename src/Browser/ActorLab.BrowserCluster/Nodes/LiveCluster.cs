@@ -112,6 +112,7 @@ public sealed partial class LiveCluster : IPlayedNodes
             Operations = requests.Last,
             Ending = Application.Ending,
             ExitCode = Application.ExitCode,
+            Progress = Loop.Busy.InARow == 0 ? null : $"The program is busy: {Messages.Recorder.HopCount:N0} messages so far.",
         };
     }
 

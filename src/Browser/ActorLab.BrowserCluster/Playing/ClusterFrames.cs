@@ -72,7 +72,8 @@ public static class ClusterFrames
             Ending = now.Ending,
             ExitCode = now.ExitCode,
             Waiting = now.Ending is null ? Array.ConvertAll(now.Waiting, reply => reply.Id) : [],
-            NextDue = now.Ending is null ? ahead?.Time ?? (now.Time + ClusterMoment.Micros) : null,
+            NextDue = now.Ending is null ? ahead?.Time ?? (now.Time + (now.Progress is null ? ClusterMoment.Micros : 1)) : null,
+            Progress = now.Progress,
             NextCommand = ahead?.Command,
         };
     }

@@ -105,6 +105,9 @@ public sealed class ClusterMoment : Moment<ClusterMoment>
     /// <inheritdoc cref="PlayFrame.ExitCode"/>
     public int? ExitCode => _sight.ExitCode;
 
+    /// <inheritdoc cref="PlayFrame.Progress"/>
+    public string? Progress => Ending is null ? _sight.Progress : null;
+
     /// <summary>To the command that led here.</summary>
     public Reply? Reply { get; init; }
 

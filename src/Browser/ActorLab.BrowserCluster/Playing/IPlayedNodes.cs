@@ -70,5 +70,7 @@ public sealed record Sight(AkkaFrame Akka, MessageStretch Messages, RunFinding[]
 
     public int? ExitCode { get; init; }
 
+    public string? Progress { get; init; }
+
     public string? Struck { get; init; }
 }

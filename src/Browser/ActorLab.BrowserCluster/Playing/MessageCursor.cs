@@ -13,7 +13,7 @@ namespace ActorLab.BrowserCluster;
 public sealed class MessageCursor(PlayedRun run)
 {
     private const long MaxWaitMicros = 30_000_000, MaxWaitWhileHeldMicros = 2_000_000;
-    private const int MaxRecentSteps = 3_000, MaxLines = 200;
+    private const int MaxRecentSteps = 3_000, MaxStepsOfStretch = 3_000, MaxLines = 200;
 
     private (ClusterMoment Moment, int Place)? _chosen;
 
@@ -70,6 +70,12 @@ public sealed class MessageCursor(PlayedRun run)
             if (Array.FindIndex(run.Now.Messages.Steps, StepKinds.IsHalt) is >= 0 and var first)
             {
                 Show((run.Now, first));
+                return;
+            }
+
+            if (run.Now.Progress is { } progress)
+            {
+                _silence = (run.Now, progress);
                 return;
             }
         }
@@ -224,7 +230,8 @@ public sealed class MessageCursor(PlayedRun run)
             count += moment.Messages.Steps.Length;
         }
 
-        return [.. stretches.SelectMany(steps => steps).Where(step => step.Hop?.Is(HopTraits.Own) != false)];
+        var recent = stretches.SelectMany(steps => steps.Length > MaxStepsOfStretch ? steps[^MaxStepsOfStretch..] : steps);
+        return [.. recent.Where(step => step.Hop?.Is(HopTraits.Own) != false)];
     }
 
     /// <summary>It is followed to the end of the branch, also if an earlier moment is shown.</summary>

@@ -17,7 +17,7 @@ public abstract class PlayedRun(Action<string> report) : Branches<ClusterMoment>
 
     public const string TimePasses = "";
 
-    /// <summary>Over all branches. It is 75 minutes.</summary>
+    /// <summary>Over all branches. It is 75 minutes, or less of a busy program.</summary>
     private const int MaxKept = 9_000;
 
     private readonly KeptMessages _messages = new();
@@ -202,11 +202,13 @@ public abstract class PlayedRun(Action<string> report) : Branches<ClusterMoment>
         return Nodes;
     }
 
-    private static BadInput TooLong() => new("A page keeps at most 75 minutes of a run, over all branches: start it again.");
+    private static BadInput TooLong() =>
+        new("A page keeps at most 75 minutes of a run, over all branches, and less of a busy program: start it again.");
 
     private ClusterConsole CommandsAt(ClusterMoment moment) => new(moment, () => Reach(moment), CommandsOfHost(moment));
 
-    private void ReportReached(ClusterMoment moment) => report($"The cluster is taking the steps of this run: {moment.Name} so far.");
+    private void ReportReached(ClusterMoment moment) =>
+        report(moment.Progress ?? $"The cluster is taking the steps of this run: {moment.Name} so far.");
 
     /// <summary>A command is refused before it changes anything.</summary>
     private ClusterMoment Make(ClusterMoment from, string move)

@@ -101,6 +101,6 @@ public sealed class RunRequests(PlayedRun run)
         {
             run.Next();
         }
-        while (--moments > 0 && run.Now.News.Length == 0);
+        while (--moments > 0 && run.Now is { News: [], Progress: null });
     }
 }

@@ -25,6 +25,9 @@ public sealed class ClusterRun : PlayedRun
 
     public IPageApplication Application { get; }
 
+    /// <summary>Whether the reader sees a busy program's progress, and can stop it. If not, <see cref="BusySpans.Limit"/> does.</summary>
+    public bool CanBeStopped { get; init; }
+
     public override Cached<JsonObject> SetupJson => field ??= Setup.ToJson();
 
     public override string Summary => Application.SummaryOf(Setup);
@@ -47,7 +50,9 @@ public sealed class ClusterRun : PlayedRun
         GiveUpNodes();
         Report($"The program runs again, to see what depends on chance: run {number + 1}.");
         var variation = new RunVariation(number, Setup.Seed);
-        return new LiveCluster(Setup with { Seed = variation.Seed }, Settings, null, Application.Begin, variation);
+        var cluster = new LiveCluster(Setup with { Seed = variation.Seed }, Settings, null, Application.Begin, variation);
+        cluster.Loop.Busy.Limit += Latest.Loop.Busy.Count; // It may work as long as the shown run has.
+        return cluster;
     }
 
     protected override IPlayedNodes StartNodes() =>
@@ -79,6 +84,7 @@ public sealed class ClusterRun : PlayedRun
             return Interpreter.Reenter(() =>
             {
                 CodeGuard.BeginMoment(until);
+                Latest.Loop.Busy.Limit = CanBeStopped ? int.MaxValue : BusySpans.MaxUnwatched;
                 return see(Latest.Messages.RunUntilHalt(steps, until));
             });
         }

@@ -38,7 +38,7 @@ internal static class ProgramWords
     };
 
     public static bool IsInMailbox(Hop hop, ActorsState state) =>
-        state.Actors.GetValueOrDefault(hop.To.Id)?.Mailbox.Exists(waiting => waiting.Id == hop.Id) == true;
+        state.Actors.GetValueOrDefault(hop.To.Id)?.Mailbox.Any(waiting => waiting.Id == hop.Id) == true;
 
     /// <summary>The messages of one class in a mailbox are numbered, so that a pattern can ask for at least so many.</summary>
     public static List<string> StateOf(ActorsState state)

@@ -11,6 +11,7 @@ import { AkkaBackend } from "./akka-backend.js";
 import { openAkkaComparison } from "./akka-comparison.js";
 import { downloadWork } from "./akka-download.js";
 import { HELP_WITH_CLUSTER, HELP_WITHOUT_CLUSTER, openDifferences } from "./akka-help.js";
+import { AkkaProgress } from "./akka-progress.js";
 import { AkkaPuzzle } from "./akka-puzzle.js";
 import { openQuestions, runOf } from "./akka-questions.js";
 import { AkkaSettings } from "./akka-settings.js";
@@ -45,7 +46,6 @@ export class AkkaSubject {
   #hasCluster = true;
   #attack = make("div", { class: "attack" });
   #question = make("div", { class: "question" });
-  #progress = make("p", { class: "progress", role: "status" });
   #earlier = make("p", { class: "earlier" });
   #downloadName = "";
   /** @type {Saved | undefined} The run that new code or settings will take: the open one, or that of a link. */
@@ -109,12 +109,11 @@ export class AkkaSubject {
     view.extras.append(requests, this.#settings);
     code.status.after(this.#earlier);
     code.append(make("div", { class: "buttons" }, button("Open a program…", openApplications), button("Download", () => this.#download())));
-    player.append(this.#progress);
+    player.append(new AkkaProgress(backend));
 
     // Each editor needs the whole height. Until a link has run, both stay to be read.
     code.opener.addEventListener("click", () => backend.frame && this.#settings.show(false));
     this.#settings.opener.addEventListener("click", () => backend.frame && code.show(false));
-    backend.onProgress = text => say(this.#progress, text);
     backend.frames.add(frame => this.#show(frame));
     backend.frames.add(({ akka }) => requests.show(akka?.program?.forms ?? []));
   }

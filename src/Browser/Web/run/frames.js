@@ -13,8 +13,8 @@
  * @typedef {{at: number, kind: string, text: string, scenario?: string}} EventFrame
  * @typedef {{from: number, to?: number, text: string}} FaultBand
  * @typedef {{at: number, length: number, name: string, branch: number, branches: string[], saved: import("../play/types.js").Saved,
- *   ending?: string, exitCode?: number, nextDue?: number, nextCommand?: string, waiting: string[], variables: VariableFrame[],
- *   lines: SourceLine[], offers?: OfferFrame[], moreOffers: number}} PlayFrame
+ *   ending?: string, exitCode?: number, progress?: string, nextDue?: number, nextCommand?: string, waiting: string[],
+ *   variables: VariableFrame[], lines: SourceLine[], offers?: OfferFrame[], moreOffers: number}} PlayFrame
  * @typedef {{summary: string, paper: string, hasRoles: boolean, decides: boolean, givesUp?: string, variants: string[],
  *   faults?: BudgetFrame, parameters: SettingFrame[], palettes: PaletteFrame[]}} AboutFrame
  * @typedef {{outputs: import("./backend.js").Output[], id?: string}} ReplyFrame
@@ -91,7 +91,7 @@
  *   trail?: TrailFrame, open?: OpenActor, remark?: string}} ActorsFrame
  * @typedef {{node?: string, part: string, name: string, text: string, detail?: string}} HeldValue
  * @typedef {{replaced: string[], reading: string[], clients: "none" | "waiting" | "sending" | "finishing" | "finished", typedHop?: number,
- *   canJoin: boolean, forms?: RequestForm[]}} ProgramFrame
+ *   canJoin: boolean, clockRemark?: string, forms?: RequestForm[]}} ProgramFrame
  * @typedef {{node?: string, path: string, value: string, line: number, key: string}} HoconSetting
  * @typedef {{key: string, line: number, kind: "overridden" | "unknown" | "foreign" | "doubtful", reason: string}} IgnoredSetting
  * @typedef {{answered: number, lost: number, outageSeconds: number, summary?: string}} RequestTotals

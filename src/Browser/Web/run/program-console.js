@@ -1,7 +1,7 @@
 // <program-console> is the console of a reader's program: what it prints, a line to type into, and the check of its description.
 // With a cluster the stage needs the room, so the output is in the story's list, and only the controls are here.
 import { openSheet } from "../base/dialogs.js";
-import { button, make, put, update } from "../base/dom.js";
+import { button, make, put, say, update } from "../base/dom.js";
 import { isStandalone } from "./akka-frames.js";
 import { elementsOf } from "./output.js";
 
@@ -26,6 +26,7 @@ export class ProgramConsole extends HTMLElement {
   #replaced = button("", () => this.#showReplaced());
   #finish = button("Finish and check", () => this.#check(), { title: WHAT_FINISH_DOES });
   #join = button("Join the nodes", () => this.#joinNodes(), { class: "primary" });
+  #clockRemark = make("span", { class: "dim clock-remark" });
   #backend;
 
   /** @param {Backend} backend */
@@ -33,7 +34,8 @@ export class ProgramConsole extends HTMLElement {
     super();
     this.#backend = backend;
     this.hidden = true;
-    this.append(this.#lines, make("div", { class: "buttons" }, this.#form, this.#join, this.#finish, this.#wholeOutput, this.#replaced));
+    this.append(this.#lines, make("div", { class: "buttons" },
+      this.#form, this.#join, this.#finish, this.#wholeOutput, this.#replaced, this.#clockRemark));
     backend.frames.add(({ akka }) => this.#show(akka));
   }
 
@@ -41,12 +43,14 @@ export class ProgramConsole extends HTMLElement {
   #show(akka) {
     this.hidden = !akka?.program || !akka.ownLog; // The unedited bank has no output, and its page is about the cluster.
     if (!akka?.program || this.hidden) return;
-    const { program: { reading, replaced, clients, canJoin }, ownLog = [], nodes } = akka;
+    const { program: { reading, replaced, clients, canJoin, clockRemark }, ownLog = [], nodes } = akka;
     this.#lines.hidden = !isStandalone(akka);
     this.#wholeOutput.hidden = this.#lines.hidden;
     this.classList.toggle("alone", !this.#lines.hidden);
     if (!this.#lines.hidden) this.#showLines(ownLog, nodes.length > 1);
     this.#showInput(reading);
+    say(this.#clockRemark, clockRemark);
+    this.#clockRemark.hidden = !clockRemark;
     this.#join.hidden = !canJoin;
     this.#finish.hidden = clients === "none";
     this.#finish.disabled = clients !== "sending";

@@ -11,6 +11,9 @@ public sealed record PlayFrame(int At, int Length, string Name, int Branch, stri
     /// <summary>Of a program that has ended by itself, without a crash; else null.</summary>
     public int? ExitCode { get; init; }
 
+    /// <summary>How far a program is whose actors have had no rest for many messages; null at other times.</summary>
+    public string? Progress { get; init; }
+
     public long? NextDue { get; init; }
 
     /// <summary>The command that comes next on this branch.</summary>

@@ -218,8 +218,7 @@ public sealed partial class MessageRecorder
             {
                 var waitsFor = ActorTree.IsRecovering(actor.Self) == true ? "it has recovered" : "the journal answers";
                 actor.Outcome = (HopEvent.Stashed, Inspected.InternalStash.Peek(InstanceOf(actor)) == stash ? $"until {waitsFor}" : null);
-                posted.IsStashed = true;
-                actor.Waiting.Add(posted);
+                actor.Stash.Add(posted);
             }
             else if (!actor.HasHandedOn && MayHaveHandedOnUnseen(actor, cell))
             {
