@@ -29,7 +29,8 @@ public sealed class LinkAdapter(Transport inner, PeerLinks links) : Transport
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {
         var peer = links.At(remoteAddress.Host, remoteAddress.Port)
-            ?? throw new InvalidAssociationException($"{remoteAddress} is not a node of the lab, so the lab does not connect to it.");
+            ?? throw new InvalidAssociationException(
+                $"No node of the lab listens at {remoteAddress} now, and the lab connects to nothing else.");
 
         // Refused at once. If the attempt waited, it could succeed after Akka has given it up for a connection from the peer. The peer
         // would then read only the abandoned one, for good.
