@@ -115,7 +115,7 @@ export class AkkaBackend extends EngineBackend {
   }
 
   /** @returns {Promise<import("../run/frames.js").RunReport>} */
-  report() {
+  runReport() {
     return this.ask({ do: "report" });
   }
 

@@ -50,7 +50,7 @@ class Side {
   /** Its settings and its results, each by name. */
   async outcome() {
     const { used } = await this.backend.examine(this.setup.hocon);
-    const { requests, events } = await this.backend.report();
+    const { requests, events } = await this.backend.runReport();
     const { frame, scenario, saved } = this.backend;
     const decisions = events.filter(event => event.kind === "decision").map(({ at, label }) => `${this.backend.nameOf(at)}: ${label}`);
     const broken = scenario?.verdicts?.filter(({ verdict }) => verdict === "broken").map(verdict => verdict.name);

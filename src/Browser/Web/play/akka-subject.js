@@ -128,7 +128,7 @@ export class AkkaSubject {
     return this.#next && {
       saved: this.#next,
       hasUnrunSettings: this.#settings.differsFrom(this.#next.setup),
-      traceHash: backend.frame && (async () => (await backend.report()).traceHash),
+      traceHash: backend.frame && (async () => (await backend.runReport()).traceHash),
     };
   }
 
