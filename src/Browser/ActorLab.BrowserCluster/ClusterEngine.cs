@@ -79,7 +79,8 @@ public sealed class ClusterEngine(
         var branch = saved.Count("branch") ?? 0;
         var at = saved.Count("at") ?? int.MaxValue;
         string? trouble = null;
-        _run = new ClusterRun(ClusterSetup.Read(saved.Object("setup")), Application, report, request.RecordsMessages) { CanBeStopped = true };
+        var setup = ClusterSetup.Read(saved.Object("setup"));
+        _run = new ClusterRun(setup, Application, report, request.RecordsMessages) { CanBeStopped = true };
         foreach (var moves in branches)
         {
             Run.GoTo(0);
