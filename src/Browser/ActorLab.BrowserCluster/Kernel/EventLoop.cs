@@ -76,6 +76,11 @@ public sealed class EventLoop
     /// <inheritdoc cref="Shuffle"/>
     public bool IsShuffled => _shuffled is not null;
 
+    /// <summary>Whether the reader's code has read a clock.</summary>
+    public bool IsClockRead { get; set; }
+
+    public BusySpans Busy { get; } = new();
+
     public long Steps => _steps;
 
     public TimeSpan Now => new(_now);
@@ -185,9 +190,12 @@ public sealed class EventLoop
         var statement = CodeGuard.Statement;
         var cause = Recorded.Cause;
         var limit = _steps + MaxStepsAtOnce;
+        var spans = Busy.Count;
         var thread = Thread;
         var outerWaits = _waits.Begin(blocked, deadline, isDone);
+        var began = Now;
         thread.Outermost = null; // Its calls that have blocked go on during this wait.
+        thread.Holds++;
         ThreadContext.None.Restore();
         try
         {
@@ -203,10 +211,16 @@ public sealed class EventLoop
                     // A process that exits leaves its step by an exception.
                 }
 
+                var calls = CodeGuard.CallsInStep;
                 CodeGuard.BetweenSteps(Now, blocked);
                 if (_steps > limit)
                 {
                     throw new TimeoutException($"The nodes took {MaxStepsAtOnce:N0} steps without a rest, which is too much for a page.");
+                }
+
+                if (!work.Owner.IsDead && Busy.Add(_now, calls) && PassSpan(blocked, Busy.Count - spans) >= deadline)
+                {
+                    break;
                 }
             }
 
@@ -216,10 +230,16 @@ public sealed class EventLoop
         {
             _waits.End(outerWaits);
             CodeGuard.GoOnAt(blocked, statement);
+            thread.Holds--;
             Thread = thread;
             Process = process;
             Recorded.Cause = cause;
             caller.Restore();
+        }
+
+        if (blocked is not null && Now > began)
+        {
+            NestedWaits.RequireNoSiblingHeldUp(thread, Now - began, hasTimedOut: isDone?.Invoke() == false);
         }
     }
 
@@ -228,6 +248,23 @@ public sealed class EventLoop
     private TimeSpan Lateness() => Variation?.Lateness(Now) ?? TimeSpan.Zero;
 
     private void Arm(TimeSpan delay, Work work) => _timers.Enqueue(work, _now + Math.Min(delay.Ticks, long.MaxValue / 2));
+
+    /// <returns>The time after it. The timers that are due by then take their turn after the work that is ready.</returns>
+    private TimeSpan PassSpan((string File, int Line)? blocked, int spansOfWait)
+    {
+        if (blocked is { } place && spansOfWait > BusySpans.MaxUnwatched)
+        {
+            CodeGuard.RefuseToBlockWhileBusy(place);
+        }
+
+        _now += BusySpans.Length.Ticks;
+        while (_timers.TryPeek(out _, out var due) && due <= _now)
+        {
+            _ready.Enqueue(_timers.Dequeue());
+        }
+
+        return Now;
+    }
 
     private Work? Next(long deadline)
     {
@@ -251,6 +288,7 @@ public sealed class EventLoop
             return drawn;
         }
 
+        Busy.Rest();
         if (_timers.TryPeek(out _, out var due) && due <= deadline)
         {
             _now = Math.Max(_now, due);

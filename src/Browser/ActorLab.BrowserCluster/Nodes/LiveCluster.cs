@@ -115,6 +115,7 @@ public sealed partial class LiveCluster : IPlayedNodes
             Ending = Application.Ending,
             ExitCode = Application.ExitCode,
             Struck = struck,
+            Progress = Loop.Busy.InARow == 0 ? null : $"The program is busy: {Messages.Recorder.HopCount:N0} messages so far.",
         };
     }
 

@@ -14,7 +14,7 @@ internal sealed class LoopDispatchers : MessageDispatcherConfigurator
 
     public override MessageDispatcher Dispatcher() => _dispatcher;
 
-    internal sealed class LoopDispatcher : MessageDispatcher
+    internal sealed class LoopDispatcher : MessageDispatcher, ILimitedDispatcher
     {
         private readonly EventLoop _loop = EventLoop.Current;
         private readonly LoopProcess _process;
@@ -26,7 +26,10 @@ internal sealed class LoopDispatchers : MessageDispatcherConfigurator
             Id = config.GetString("id");
             Throughput = config.GetInt("throughput");
             ShutdownTimeout = config.GetTimeSpan("shutdown-timeout");
+            Limit = config.HasPath("threads-in-tab") ? new ThreadLimit(config.GetInt("threads-in-tab"), process) : null;
         }
+
+        public ThreadLimit? Limit { get; }
 
         protected override void ExecuteTask(IRunnable run)
         {
@@ -35,7 +38,14 @@ internal sealed class LoopDispatchers : MessageDispatcherConfigurator
                 Throughput = 1; // On real threads, other actors run between any two messages of a mailbox.
             }
 
-            _loop.Post(_process, run);
+            if (Limit is null)
+            {
+                _loop.Post(_process, run);
+            }
+            else
+            {
+                Limit.Post(run);
+            }
         }
 
         protected override void Shutdown()
