@@ -3,7 +3,7 @@ using ActorLab.Specs.Live;
 namespace ActorLab.Specs.Playground;
 
 /// <summary>"Find a bug" on the published playground.</summary>
-public sealed class BugSearchSpecs
+public sealed class TabSearchSpecs
 {
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "CI")]
