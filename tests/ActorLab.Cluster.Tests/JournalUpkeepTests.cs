@@ -66,6 +66,41 @@ public sealed class JournalUpkeepTests
         await Eventually.True(() => new FileInfo(Path.Combine(folder.Path, "n1", SqliteStore.FileName)).Length > bytes, "the database has the value");
     }
 
+    /// <summary>As a release leaves it that never shrank its file, or a node that was killed just after a checkpoint.</summary>
+    [Fact]
+    [Trait("Tier", "CI")]
+    public async Task A_boot_gives_back_the_room_of_what_a_checkpoint_has_replaced_and_keeps_the_disk()
+    {
+        const int leftBytes = 4 << 20;
+        using var folder = new TemporaryFolder();
+        var home = Path.Combine(folder.Path, "n1");
+        var settings = new Dictionary<string, string> { ["actorlab.journal.checkpoint-rows"] = "3" };
+        await using (var cluster = await ToyCluster.Start(["n1"], folder.Path, settings: settings))
+        {
+            for (var i = 0; i < 4; i++)
+            {
+                Assert.Equal(Outcome.Ok, (await cluster.Put("n1", $"t{i}")).Outcome);
+            }
+
+            await Eventually.True(() => Numbers(home, "NOT deleted") is [4], "the checkpoint has replaced three events");
+        }
+
+        using (var database = new DataConnection(SqliteStore.Options(home, "")))
+        {
+            database.Execute($"UPDATE journal SET deleted = 0, message = zeroblob({leftBytes}) WHERE deleted");
+            database.Execute($"INSERT INTO snapshot SELECT persistence_id, 1, created, zeroblob({leftBytes}), NULL, NULL FROM snapshot");
+            database.Execute("PRAGMA wal_checkpoint(TRUNCATE)");
+        }
+
+        await using (await ToyCluster.Start(["n1"], folder.Path, settings: settings))
+        {
+            await Eventually.True(() => new FileInfo(Path.Combine(home, SqliteStore.FileName)).Length < 100_000, "the file is small");
+        }
+
+        await using var again = await ToyCluster.Start(["n1"], folder.Path, settings: settings);
+        Assert.Equal(["t0", "t1", "t2", "t3"], again.State("n1").Disk.Kept);
+    }
+
     private static List<int> Numbers(string folder, string condition)
     {
         using var database = new DataConnection(SqliteStore.Options(folder, ""));

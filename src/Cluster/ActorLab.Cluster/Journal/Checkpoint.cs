@@ -76,11 +76,20 @@ internal sealed class Checkpoint
 /// <param name="bytes">Bytes of them; as many as the last checkpoint has, if that is more.</param>
 internal sealed class CheckpointRule(int rows, long bytes)
 {
+    /// <summary>Less room than this is not worth the writes that would free it.</summary>
+    public const int SlackBytes = 256 << 10;
+
     private long _rows;
     private long _bytes;
     private long _last;
 
     public bool IsDue => _rows >= rows || _bytes >= Math.Max(bytes, _last);
+
+    /// <summary>The size of the last checkpoint and of the events after it.</summary>
+    public long StoredBytes => _last + _bytes;
+
+    /// <summary>Whether a checkpoint of this size would free more room than it takes.</summary>
+    public bool IsWorthwhileFor(long diskBytes) => _rows > 0 && StoredBytes > (2 * diskBytes) + SlackBytes;
 
     public void Count(DiskBatch batch)
     {

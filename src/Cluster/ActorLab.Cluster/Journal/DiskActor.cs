@@ -10,7 +10,7 @@ namespace ActorLab.Cluster;
 /// grow for ever, and a boot reads a checkpoint and what is behind it. It is thrown away after any failure, and the role
 /// starts another, which reads anew.
 /// </summary>
-internal sealed class DiskActor : UntypedPersistentActor, IWithTimers
+internal sealed partial class DiskActor : UntypedPersistentActor, IWithTimers
 {
     private static readonly TimeSpan CleanPause = TimeSpan.FromSeconds(1);
 
@@ -24,6 +24,10 @@ internal sealed class DiskActor : UntypedPersistentActor, IWithTimers
     private long _readThrough;
     private long _checkpointed;
     private Checkpoint? _underWay;
+    private int _deletionsUnderWay;
+
+    /// <summary>An earlier process may have ended between a checkpoint and the deletion of what that replaced.</summary>
+    private bool _mayHaveLeftovers;
 
     /// <param name="persistenceId">The same for all boots of the role.</param>
     /// <param name="binding">Reads what was kept.</param>
@@ -51,7 +55,8 @@ internal sealed class DiskActor : UntypedPersistentActor, IWithTimers
         {
             case SnapshotOffer { Snapshot: Checkpoint checkpoint } offer:
                 _disk = checkpoint.Disk(_binding);
-                _readThrough = offer.Metadata.SequenceNr;
+                _readThrough = _checkpointed = offer.Metadata.SequenceNr;
+                _mayHaveLeftovers = true;
                 _rule.Took(checkpoint.Size);
                 break;
             case DiskBatch batch:
@@ -62,7 +67,7 @@ internal sealed class DiskActor : UntypedPersistentActor, IWithTimers
             case RecoveryCompleted:
                 Follow(LastSequenceNr, LastSequenceNr);
                 _role.Tell(new Kept(_life, _disk));
-                _disk = _binding.EmptyDisk; // the role holds it from here on
+                WatchForRest(writtenBytes: 0);
                 break;
             default:
                 // Lifecycle messages of Akka.Persistence that carry none of the disk.
@@ -81,6 +86,7 @@ internal sealed class DiskActor : UntypedPersistentActor, IWithTimers
                     _rule.Count(batch);
                     _disk = write.Disk;
                     CheckpointIfDue();
+                    WatchForRest(batch.Packed.Length);
                 });
                 break;
             case SaveSnapshotSuccess saved:
@@ -97,6 +103,10 @@ internal sealed class DiskActor : UntypedPersistentActor, IWithTimers
             case SaveSnapshotFailure failed:
                 _underWay = null;
                 _log.Warning("{Disk} could not be checkpointed, so its journal was not shortened: {Reason}", PersistenceId, failed.Cause.Message);
+                ContinueTidying();
+                break;
+            case DeleteMessagesSuccess or DeleteSnapshotsSuccess:
+                EndDeletion();
                 break;
             case DeleteMessagesFailure failed:
                 CleanLater(failed.Cause);
@@ -104,16 +114,34 @@ internal sealed class DiskActor : UntypedPersistentActor, IWithTimers
             case DeleteSnapshotsFailure failed:
                 CleanLater(failed.Cause);
                 break;
+            case PauseOver:
+                OnPauseOver();
+                break;
+            case Tidy tidy:
+                _tidyWaiters.Add(tidy.Done);
+                BeginTidying();
+                break;
+            case Measured measured:
+                OnMeasured(measured.Bytes);
+                break;
             default:
-                // What was deleted is gone.
+                // Nobody else sends to a disk.
                 break;
         }
     }
 
     private void Clean()
     {
+        _mayHaveLeftovers = false;
+        _deletionsUnderWay += 2;
         DeleteMessages(_checkpointed);
         DeleteSnapshots(new SnapshotSelectionCriteria(_checkpointed - 1));
+    }
+
+    private void EndDeletion()
+    {
+        _deletionsUnderWay--;
+        ContinueTidying();
     }
 
     /// <summary>What stays too long does no harm: the next boot passes it over. A store that is busy takes it a little later.</summary>
@@ -121,6 +149,7 @@ internal sealed class DiskActor : UntypedPersistentActor, IWithTimers
     {
         _log.Warning("The events that the checkpoint of {Disk} replaced could not be deleted yet: {Reason}", PersistenceId, why.Message);
         Timers.StartSingleTimer(CleanUp.Instance, CleanUp.Instance, CleanPause);
+        EndDeletion();
     }
 
     protected override void OnRecoveryFailure(Exception reason, object? message = null) => _role.Tell(new Broken(_life, reason));
@@ -133,15 +162,20 @@ internal sealed class DiskActor : UntypedPersistentActor, IWithTimers
         Context.Stop(Self);
     }
 
-    /// <summary>One write is under way at a time, so the disk is what the last event of the journal made of it.</summary>
     private void CheckpointIfDue()
     {
         if (_underWay is null && _rule.IsDue)
         {
-            _underWay = new Checkpoint(_disk, _binding);
-            _rule.Begin();
-            SaveSnapshot(_underWay);
+            BeginCheckpoint();
         }
+    }
+
+    /// <summary>One write is under way at a time, so the disk is what the last event of the journal made of it.</summary>
+    private void BeginCheckpoint()
+    {
+        _underWay = new Checkpoint(_disk, _binding);
+        _rule.Begin();
+        SaveSnapshot(_underWay);
     }
 
     /// <summary>Each event stands right behind what was read before it: a checkpoint or events that are gone are damage.</summary>

@@ -9,6 +9,9 @@ internal sealed class JournalTable(SqliteAccess file) : IDisposable
     public const int SliceRows = 256;
     public const int SliceBytes = 2 << 20;
 
+    /// <summary>Twice the size at which SQLite begins its write-ahead log anew. Only a large checkpoint makes it longer.</summary>
+    private const int MaxLogBytes = 8 << 20;
+
     private readonly SqliteConnection _database = file.Open();
     private SqliteCommand? _insert;
 
@@ -24,8 +27,8 @@ internal sealed class JournalTable(SqliteAccess file) : IDisposable
     }
 
     /// <summary>
-    /// Deletes the oldest of a disk's events up to a number. As in Akka.Persistence.Sql, the last of them is only marked as deleted,
-    /// because the next event is numbered after it.
+    /// Deletes the oldest of a disk's events up to a number. As in Akka.Persistence.Sql, the last of them keeps its row,
+    /// marked as deleted, because the next event is numbered after it.
     /// </summary>
     /// <returns>Whether the deletion is complete.</returns>
     public bool DeleteSlice(string persistenceId, long through)
@@ -45,13 +48,31 @@ internal sealed class JournalTable(SqliteAccess file) : IDisposable
             return false;
         }
 
-        command.CommandText = $"UPDATE journal SET deleted = 1 WHERE persistence_id = $id AND sequence_number = {last}";
+        command.CommandText = $"UPDATE journal SET deleted = 1, message = x'' WHERE persistence_id = $id AND sequence_number = {last}";
         command.ExecuteNonQuery();
         return true;
     }
 
     /// <summary>Copies the write-ahead log into the database. A failure is ignored, as SQLite ignores its own: the log still has everything.</summary>
     public void CopyLog() => _ = raw.sqlite3_wal_checkpoint(_database.Handle, "main");
+
+    /// <summary>
+    /// SQLite reuses the pages of deleted rows, but keeps them in the file. If they are most of it, this rewrites the rest, in one synced
+    /// transaction. <c>auto_vacuum</c> would add a page to most commits, and the files of earlier releases do not have it.
+    /// </summary>
+    public void Shrink()
+    {
+        var pageBytes = NumberOf("page_size");
+        var freeBytes = NumberOf("freelist_count") * pageBytes;
+        var usedBytes = (NumberOf("page_count") * pageBytes) - freeBytes;
+        var isMostlyFree = freeBytes > usedBytes + CheckpointRule.SlackBytes;
+        if (isMostlyFree || new FileInfo($"{_database.DataSource}-wal") is { Exists: true, Length: > MaxLogBytes })
+        {
+            // The file is cut only when the log is copied into it.
+            using var command = Command($"{(isMostlyFree ? "VACUUM;" : "")} PRAGMA wal_checkpoint(TRUNCATE)");
+            command.ExecuteNonQuery();
+        }
+    }
 
     public void Dispose()
     {
@@ -73,6 +94,12 @@ internal sealed class JournalTable(SqliteAccess file) : IDisposable
         insert.Parameters.Add("$manifest", SqliteType.Text);
         insert.Prepare();
         return insert;
+    }
+
+    private long NumberOf(string pragma)
+    {
+        using var command = Command($"PRAGMA {pragma}");
+        return (long)command.ExecuteScalar()!;
     }
 
     private SqliteCommand Command(string sql) => SqliteAccess.Command(_database, sql);

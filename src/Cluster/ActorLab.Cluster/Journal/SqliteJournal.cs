@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using Akka;
 using Akka.Actor;
 using Akka.Configuration;
+using Akka.Event;
 using Akka.Persistence;
 using Akka.Persistence.Sql.Journal;
+using Microsoft.Data.Sqlite;
 
 namespace ActorLab.Cluster;
 
@@ -72,6 +74,24 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
             return Done.Instance;
         });
 
+    /// <summary>Has a system's journal give the free pages of its file back. Any other journal is left alone.</summary>
+    /// <param name="system">Says which journal it has.</param>
+    /// <param name="journal">That journal's actor.</param>
+    /// <param name="waiters">Completed afterwards.</param>
+    internal static void ShrinkFile(ActorSystem system, IActorRef journal, List<TaskCompletionSource> waiters)
+    {
+        var settings = system.Settings.Config;
+        var type = settings.GetString($"{settings.GetString("akka.persistence.journal.plugin")}.class", "");
+        if (type.StartsWith($"{typeof(SqliteJournal).FullName},", StringComparison.Ordinal))
+        {
+            journal.Tell(new Shrink(waiters));
+        }
+        else
+        {
+            waiters.ForEach(waiter => waiter.TrySetResult());
+        }
+    }
+
     /// <summary>The library's start is left to the first event that needs it.</summary>
     protected override void PreStart()
     {
@@ -123,6 +143,10 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
             case CopyLog:
                 RunQueue.HandOver();
                 _table?.CopyLog();
+                return true;
+            case Shrink shrink:
+                TryShrink();
+                shrink.Waiters.ForEach(waiter => waiter.TrySetResult());
                 return true;
             default:
                 return base.ReceivePluginInternal(message);
@@ -176,6 +200,20 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
         }
     }
 
+    private void TryShrink()
+    {
+        try
+        {
+            RunQueue.HandOver();
+            Table.Shrink();
+        }
+        catch (Exception e) when (e is SqliteException or IOException)
+        {
+            Close();
+            Context.GetLogger().Warning("{File} could not be made smaller, and is unchanged: {Reason}", SqliteStore.FileName, e.Message);
+        }
+    }
+
     private void Close()
     {
         _table?.Dispose();
@@ -183,6 +221,8 @@ public sealed class SqliteJournal(Config config) : SqlWriteJournal(config)
     }
 
     private sealed record CopyLog : INoSerializationVerificationNeeded;
+
+    private sealed record Shrink(List<TaskCompletionSource> Waiters) : INoSerializationVerificationNeeded, IDeadLetterSuppression;
 
     private sealed record Deletion(string PersistenceId, long Through, CancellationToken GivenUp) : INoSerializationVerificationNeeded
     {

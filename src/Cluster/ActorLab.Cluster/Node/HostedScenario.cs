@@ -151,6 +151,7 @@ public sealed class HostedScenario : IDisposable
     {
         var began = Stopwatch.GetTimestamp();
         Operations.Stop($"{Name} on {_here}");
+        await TidyDisks().WaitAsync(_stopLimit / 2).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (_supervisor is not null && !await _supervisor.GracefulStop(_stopLimit).ConfigureAwait(false))
         {
             throw new NodeBusy($"{Name} did not stop on {_here} within {_stopLimit.TotalSeconds:0.#} s: a turn or a disk write is still running.");
@@ -163,6 +164,25 @@ public sealed class HostedScenario : IDisposable
         }
 
         Dispose();
+    }
+
+    /// <summary>What is not done when the roles stop is done after their next boot.</summary>
+    private Task TidyDisks()
+    {
+        if (_system is null)
+        {
+            return Task.CompletedTask;
+        }
+
+        List<Task> tidied = [];
+        foreach (var actor in Roles.Select(role => RoleDirectory.Of(_system).ActorOf(Plan.Label, role.Address)).OfType<IActorRef>())
+        {
+            var tidy = new DiskActor.Tidy();
+            actor.Tell(tidy);
+            tidied.Add(tidy.Done.Task);
+        }
+
+        return Task.WhenAny(Task.WhenAll(tidied), _system.WhenTerminated);
     }
 
     private ShardedScenario StartSharding(RoleHost host)

@@ -60,6 +60,7 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
                 OnLookForRoom();
             }
 
+            (message as DiskActor.Tidy)?.Done.TrySetResult();
             (message as GateCommand)?.Answer(_setup.Hosted.HaltReason);
             return;
         }
@@ -90,6 +91,12 @@ internal sealed partial class RoleActor : UntypedActor, IWithTimers
                 break;
             case DiskActor.Broken broken when broken.Life == _life:
                 OnDiskBroken(broken.Cause);
+                break;
+            case DiskActor.Tidy tidy when _running:
+                _disk.Tell(tidy);
+                break;
+            case DiskActor.Tidy tidy:
+                tidy.Done.TrySetResult();
                 break;
             case Terminated stopped when stopped.ActorRef.Equals(_disk):
                 OnDiskBroken(new InvalidOperationException("the journal stopped"));
