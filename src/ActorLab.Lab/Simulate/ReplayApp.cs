@@ -154,6 +154,7 @@ internal sealed class ReplayApp : IOtherReplay
         };
         var job = new TestSeries(tester, view, root, stopped);
         await job.Run(request, runs: 1, shrinkTime: TimeSpan.Zero).ConfigureAwait(false);
+        HeldRuns.Prune(job.Records);
 
         // Processes keep no order of steps, so a run that holds there does not show that the failure is gone.
         return job.Trouble is { } trouble ? throw new CommandFailed(trouble)

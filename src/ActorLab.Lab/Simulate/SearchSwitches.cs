@@ -60,7 +60,8 @@ internal static class SearchSwitches
         };
 
     /// <inheritdoc cref="RunReports.Try"/>
-    public static RunReports ReportsOf(ParseResult parsed) => RunReports.Try(RootOf(parsed), parsed.Given(JUnit), parsed.GetValue(Json));
+    public static RunReports ReportsOf(ParseResult parsed) =>
+        RunReports.Try(RootOf(parsed), parsed.IsGiven(Out), parsed.Given(JUnit), parsed.GetValue(Json));
 
     private static TimeSpan StallOf(string text) => text == "0" ? TimeSpan.Zero
         : Durations.TryParse(text, out var time) && time.TotalMinutes is >= 0 and <= 1 ? time

@@ -88,7 +88,7 @@ internal static class TestCommand
             AppRequest app => new AppTester(app, AlgorithmIndex.Catalogue, StoreOf(parsed), view.Warn),
             _ => RoleTesterOf(parsed),
         };
-        var reports = RunReports.Try(root, junit, parsed.GetRequiredValue(Json));
+        var reports = RunReports.Try(root, parsed.IsGiven(Out), junit, parsed.GetRequiredValue(Json));
         using var signals = new StopSignals();
         var job = new TestSeries(tester, view, root, signals.Token)
         {

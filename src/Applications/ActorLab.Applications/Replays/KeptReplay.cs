@@ -117,6 +117,7 @@ public sealed class KeptReplay(StormFile file, WorkerPool pool, string root, str
         view.Show(record);
         view.ShowStory(record);
         view.ShowReplay(record);
+        HeldRuns.Prune([record]);
         return record.Verdict;
     }
 
@@ -128,6 +129,7 @@ public sealed class KeptReplay(StormFile file, WorkerPool pool, string root, str
         }
 
         await search.Run(spread: null).ConfigureAwait(false);
+        HeldRuns.Prune(search.Records);
         var verdicts = search.Records.Select(one => one.Verdict).ToList();
         var undecided = verdicts.Count(verdict => verdict == VerdictKind.Undecided);
         view.Warn(

@@ -134,11 +134,13 @@ public static class TestFolder
     /// <summary>All runs, oldest first.</summary>
     /// <param name="root">The folder of all tests.</param>
     /// <param name="unreadable">Told of each result that is damaged.</param>
-    public static List<TestRecord> Read(string root, Action<string> unreadable) => !Directory.Exists(root) ? [] :
-    [
-        .. Directory.EnumerateDirectories(root).SelectMany(Directory.EnumerateDirectories).Where(folder => File.Exists(Path.Combine(folder, Result)))
-            .Select(folder => ReadOne(folder, unreadable)).OfType<TestRecord>().OrderBy(record => record.Began),
-    ];
+    public static List<TestRecord> Read(string root, Action<string> unreadable) => !Directory.Exists(root) ? []
+        : [.. Directory.EnumerateDirectories(root).SelectMany(test => ReadTest(test, unreadable)).OrderBy(record => record.Began)];
+
+    /// <summary>The runs in the folder of one test, in the order of their folders' names.</summary>
+    internal static IEnumerable<TestRecord> ReadTest(string test, Action<string> unreadable) =>
+        Directory.GetDirectories(test).Order(StringComparer.Ordinal).Where(folder => File.Exists(Path.Combine(folder, Result)))
+            .Select(folder => ReadOne(folder, unreadable)).OfType<TestRecord>();
 
     private static TestRecord? ReadOne(string folder, Action<string> unreadable)
     {
