@@ -25,7 +25,7 @@ public sealed class DataFolderSizeSpecs
         Assert.Equal(ExitCode.Success, await lab.End());
         Assert.InRange(Directory.GetFiles(Path.GetDirectoryName(journal)!).Sum(file => new FileInfo(file).Length), 0, SmallBytes);
 
-        await using var again = await LabProcess.StartOn(lab.Folder);
+        await using var again = await LabProcess.StartOn(lab.Folder, "--nodes=1");
         for (var write = Writes - Keys; write < Writes; write++)
         {
             Assert.Equal(ValueOf(write, 'b'), await Succeed(again, $"raft get k{write % Keys} --timeout 60s"));

@@ -50,6 +50,7 @@ public sealed class HostedScenario : IDisposable
     private readonly NodeId _here;
     private readonly TimeSpan _stopLimit;
     private readonly List<RoleClock> _clocks = [];
+    private readonly Lazy<Task> _tidying;
     private NodeRecording? _recording;
     private CrashPoint? _crashAt;
     private IActorRef? _supervisor;
@@ -58,6 +59,7 @@ public sealed class HostedScenario : IDisposable
     internal HostedScenario(NodeId here, ScenarioSetup setup, NodeLimits limits)
     {
         (_here, _setup, _stopLimit) = (here, setup, limits.StopLimit);
+        _tidying = new(TidyDisks);
         Feed = setup.FeedDir is { } folder ? new FeedWriter(folder, setup.Plan, here) : null;
         Operations = new OperationGateway(setup.Scenario.Name, limits.OperationsWaiting) { Time = Time };
         Time.Follow(setup.Time);
@@ -151,7 +153,7 @@ public sealed class HostedScenario : IDisposable
     {
         var began = Stopwatch.GetTimestamp();
         Operations.Stop($"{Name} on {_here}");
-        await TidyDisks().WaitAsync(_stopLimit / 2).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await TidyBeforeEnd().ConfigureAwait(false);
         if (_supervisor is not null && !await _supervisor.GracefulStop(_stopLimit).ConfigureAwait(false))
         {
             throw new NodeBusy($"{Name} did not stop on {_here} within {_stopLimit.TotalSeconds:0.#} s: a turn or a disk write is still running.");
@@ -166,12 +168,14 @@ public sealed class HostedScenario : IDisposable
         Dispose();
     }
 
-    /// <summary>What is not done when the roles stop is done after their next boot.</summary>
-    private Task TidyDisks()
+    /// <summary>Has the roles' disks give back their room, once. What takes too long is done after their next boot.</summary>
+    internal Task TidyBeforeEnd() => _tidying.Value;
+
+    private async Task TidyDisks()
     {
         if (_system is null)
         {
-            return Task.CompletedTask;
+            return;
         }
 
         List<Task> tidied = [];
@@ -182,7 +186,8 @@ public sealed class HostedScenario : IDisposable
             tidied.Add(tidy.Done.Task);
         }
 
-        return Task.WhenAny(Task.WhenAll(tidied), _system.WhenTerminated);
+        Task over = Task.WhenAny(Task.WhenAll(tidied), _system.WhenTerminated);
+        await over.WaitAsync(_stopLimit / 2).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private ShardedScenario StartSharding(RoleHost host)

@@ -118,6 +118,14 @@ internal static class NodeHost
         akka.AddStartup(async (system, _) =>
         {
             await node.StartAsync(system).ConfigureAwait(false);
+
+            // On SIGTERM, Akka begins its shutdown by itself, while the roles are still stopping.
+            var shutdown = Akka.Actor.CoordinatedShutdown.Get(system);
+            shutdown.AddTask(Akka.Actor.CoordinatedShutdown.PhaseBeforeServiceUnbind, "tidy-disks", async () =>
+            {
+                await Task.WhenAll(node.Scenarios.Select(scenario => scenario.TidyBeforeEnd())).ConfigureAwait(false);
+                return Akka.Done.Instance;
+            });
             beforeJoining(system);
             AkkaCluster.Get(system).JoinSeedNodes(NodeSystem.Seeds(config, tls));
         });
