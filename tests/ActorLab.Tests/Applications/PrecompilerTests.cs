@@ -15,7 +15,7 @@ public sealed class PrecompilerTests : IDisposable
     {
         _package = Path.Combine(_folder.FullName, "Akka.Small.dll");
         File.Copy(Path.Combine(AppContext.BaseDirectory, "Mono.Cecil.Rocks.dll"), _package);
-        _precompiler = new(Precompiler.FindCompiler()!, Path.Combine(_folder.FullName, "cache"), () => _compilations++);
+        _precompiler = new(Precompiler.FindCompiler()!, Path.Combine(_folder.FullName, "cache"));
     }
 
     [Fact]
@@ -60,5 +60,5 @@ public sealed class PrecompilerTests : IDisposable
 
     public void Dispose() => _folder.Delete(recursive: true);
 
-    private Task<string?> Image() => _precompiler.ImageOf(_package, () => [], CancellationToken.None);
+    private Task<string?> Image() => _precompiler.ImageOf(_package, () => [], () => _compilations++, CancellationToken.None);
 }

@@ -13,45 +13,24 @@ namespace ActorLab.Applications;
 /// </summary>
 /// <param name="compiler">The path of crossgen2.</param>
 /// <param name="cache">The folder for the images. Each is found by the hash of its original.</param>
-/// <param name="compiling">Called before each compilation.</param>
-internal sealed class Precompiler(string compiler, string cache, Action? compiling = null)
+internal sealed class Precompiler(string compiler, string cache)
 {
-    /// <summary>A node runs much of these. Of other packages it uses a corner, and with some the compiler comes to no end.</summary>
-    private static readonly string[] Worthwhile =
-    [
-        "Akka", "DotNetty.", "Google.Protobuf", "Newtonsoft.Json", "linq2db", "Microsoft.EntityFrameworkCore", "Npgsql",
-        "Microsoft.Data.Sqlite", "System.Configuration.ConfigurationManager", ProgramAssemblies.Agent,
-    ];
-
     private static readonly TimeSpan CompileLimit = TimeSpan.FromMinutes(3);
-    private static readonly TimeSpan SignOfLife = TimeSpan.FromSeconds(10);
 
     /// <summary>A compilation may have failed only because the disk was full, or the machine busy.</summary>
     private static readonly TimeSpan RetriedAfter = TimeSpan.FromDays(7);
 
-    /// <param name="remark">Told from time to time that it is at work.</param>
     /// <returns>Null unless NuGet's cache has the compiler for this .NET. A build of the lab puts it there.</returns>
-    public static Precompiler? Usual(Action<string>? remark = null)
-    {
-        var remarked = default(Stopwatch);
-        return FindCompiler() is { } found ? new(found, Path.Combine(RuntimeCache.Usual, "machine-code"), Remark) : null;
-
-        void Remark()
-        {
-            if (remarked is null || remarked.Elapsed >= SignOfLife)
-            {
-                remark?.Invoke("precompiling its packages, once");
-                remarked = Stopwatch.StartNew();
-            }
-        }
-    }
+    public static Precompiler? Usual() => FindCompiler() is { } found ? new(found, Path.Combine(RuntimeCache.Usual, "machine-code")) : null;
 
     /// <summary>Makes or finds the private runtime, with machine code if there is a compiler.</summary>
     /// <inheritdoc cref="PrivateRuntime.Require" path="/exception"/>
-    public static string RequireRuntime(Action<string> making, CancellationToken stopped) =>
-        PrivateRuntime.Require(RuntimeCache.Usual, making, Usual() is { } usual ? library => usual.Replace(library, stopped) : null);
-
-    public static bool IsWorthwhile(string assembly) => Worthwhile.Any(prefix => assembly.StartsWith(prefix, StringComparison.Ordinal));
+    public static string RequireRuntime(Action<string> remark, CancellationToken stopped) => PrivateRuntime.Require(
+        RuntimeCache.Usual,
+        folder => remark($"making a private copy of .NET, once, in {folder}"),
+        Usual() is { } usual
+            ? (library, count) => usual.Replace(library, () => remark($"precompiling .NET ({count}), once"), stopped)
+            : null);
 
     public static string? FindCompiler()
     {
@@ -68,10 +47,10 @@ internal sealed class Precompiler(string compiler, string cache, Action? compili
             .FirstOrDefault(File.Exists);
     }
 
-    private void Replace(string library, CancellationToken stopped)
+    private void Replace(string library, Action compiling, CancellationToken stopped)
     {
         var neighbours = Directory.GetFiles(Path.GetDirectoryName(library)!, "*.dll");
-        if (ImageOf(library, () => neighbours, stopped).GetAwaiter().GetResult() is { } image)
+        if (ImageOf(library, () => neighbours, compiling, stopped).GetAwaiter().GetResult() is { } image)
         {
             File.Copy(image, library, overwrite: true);
         }
@@ -79,9 +58,10 @@ internal sealed class Precompiler(string compiler, string cache, Action? compili
 
     /// <param name="library">An assembly without machine code.</param>
     /// <param name="references">Returns the files that it may refer to, beside .NET's. Of two with one name, the first counts.</param>
+    /// <param name="compiling">Called first, if there is no image yet.</param>
     /// <param name="stopped">Ends the compiler.</param>
     /// <returns>Null if it cannot be compiled. An empty file remembers that for a while.</returns>
-    public async Task<string?> ImageOf(string library, Func<IEnumerable<string>> references, CancellationToken stopped)
+    public async Task<string?> ImageOf(string library, Func<IEnumerable<string>> references, Action compiling, CancellationToken stopped)
     {
         try
         {
@@ -92,7 +72,7 @@ internal sealed class Precompiler(string compiler, string cache, Action? compili
             var hasJustFailed = image is { Exists: true, Length: 0 } && DateTime.UtcNow - image.LastWriteTimeUtc < RetriedAfter;
             if (!hasJustFailed && !MachineCode.IsIn(image.FullName))
             {
-                compiling?.Invoke();
+                compiling();
                 await Compile(library, references(), image.FullName, stopped).ConfigureAwait(false);
                 RuntimeCache.RemoveOld(cache);
             }

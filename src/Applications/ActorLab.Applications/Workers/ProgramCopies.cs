@@ -4,24 +4,33 @@ using ActorLab.Seeded;
 namespace ActorLab.Applications;
 
 /// <summary>
-/// Has the assemblies of an application rewritten, when a worker first needs them. A worker cannot do it, because it runs the user's code
-/// and so may not write into the cache.
+/// Has the assemblies of an application rewritten and precompiled, when a worker first needs them. A worker cannot do it, because it
+/// runs the user's code and so may not write into the cache.
 /// </summary>
 /// <param name="scratch">The workers' folder. The copy of a file in it is not worth keeping.</param>
+/// <param name="precompiler">Null to go without machine code.</param>
 /// <param name="remark">Told what the user must know.</param>
-internal sealed class ProgramCopies(string scratch, Action<string> remark)
+internal sealed class ProgramCopies(string scratch, Precompiler? precompiler, Action<string> remark) : IDisposable
 {
+    /// <summary>A node runs much of these. Of other packages it uses a corner, and with some the compiler comes to no end.</summary>
+    private static readonly string[] CompiledAhead =
+    [
+        "Akka", "DotNetty.", "Google.Protobuf", "Newtonsoft.Json", "linq2db", "Microsoft.Data.Sqlite",
+        "System.Configuration.ConfigurationManager", ProgramAssemblies.Agent,
+    ];
+
+    /// <summary>These are large, and a program whose database the lab has replaced often never loads them.</summary>
+    private static readonly string[] CompiledWhenLoaded = ["Microsoft.EntityFrameworkCore", "Npgsql"];
+
     private static readonly string Cache = Path.Combine(RuntimeCache.Usual, "copies");
 
     private readonly Dictionary<(ProgramForm Program, string Folder), AssemblyCopies> _copies = [];
+    private readonly Dictionary<string, string?> _images = [];
+    private readonly CancellationTokenSource _ended = new();
 
-    /// <summary>Safe for any thread.</summary>
+    /// <summary>The file that a worker loads in the place of an assembly. Safe for any thread.</summary>
     /// <exception cref="CannotSimulate">It cannot be rewritten, or its copy cannot be kept.</exception>
-    public string Of(CopyOrder order)
-    {
-        var isKept = !order.Library.StartsWith(scratch, StringComparison.Ordinal);
-        return Use(order.Program, isKept ? Cache : Path.Combine(scratch, "copies"), copies => copies.Of(order.Library, order.IsLoadedOnce));
-    }
+    public string Of(CopyOrder order) => FileFor(order, progress: "");
 
     /// <summary>Call it when the application has been built again.</summary>
     public void Forget()
@@ -32,35 +41,73 @@ internal sealed class ProgramCopies(string scratch, Action<string> remark)
         }
     }
 
-    /// <summary>Rewrites and precompiles what every worker loads.</summary>
-    /// <returns>See <see cref="MachineCode.Images"/>.</returns>
-    public async Task<Dictionary<string, string>> Precompile(Application application, Precompiler precompiler, CancellationToken stopped)
+    /// <summary>Rewrites and precompiles what every node loads, so that the time of a search does not include that.</summary>
+    public void Prepare(Application application, CancellationToken stopped)
     {
+        using var stopping = stopped.Register(_ended.Cancel);
         RuntimeCache.RemoveOld(Cache);
-        var images = new Dictionary<string, string>();
+        if (precompiler is null)
+        {
+            return;
+        }
+
+        List<CopyOrder> orders = [];
         var builds = new[] { application, application.Older }.OfType<Application>();
         foreach (var form in builds.SelectMany(build => build.Nodes.Select(node => ProgramForm.Of(build, node))).Distinct())
         {
             var program = new ProgramAssemblies(form.Library, form.ExtraFolder);
             var names = Directory.GetFiles(Path.GetDirectoryName(form.Library)!, "*.dll").Select(Path.GetFileNameWithoutExtension)
-                .Append(ProgramAssemblies.Agent).OfType<string>().Where(Precompiler.IsWorthwhile).Distinct();
-            foreach (var package in names.Select(name => program.PathOf(new() { Name = name })).OfType<string>())
-            {
-                stopped.ThrowIfCancellationRequested();
-                var copy = Of(new(form, package, IsLoadedOnce: true));
-                if (program.IsUsers(package) || MachineCode.IsIn(copy))
-                {
-                    continue;
-                }
-
-                if (await precompiler.ImageOf(copy, () => ReferencesOf(form, package), stopped).ConfigureAwait(false) is { } image)
-                {
-                    images[copy] = image;
-                }
-            }
+                .Append(ProgramAssemblies.Agent).OfType<string>().Where(name => IsAmong(CompiledAhead, name)).Distinct();
+            var paths = names.Select(name => program.PathOf(new() { Name = name })).OfType<string>();
+            orders.AddRange(paths.Select(path => new CopyOrder(form, path, IsLoadedOnce: true)));
         }
 
-        return images;
+        foreach (var (done, order) in orders.Index())
+        {
+            FileFor(order, progress: $" ({done + 1} of {orders.Count})");
+            stopped.ThrowIfCancellationRequested();
+        }
+    }
+
+    /// <summary>Ends the compiler. A worker that still asks gets no machine code.</summary>
+    public void Dispose()
+    {
+        _ended.Cancel();
+        lock (_images)
+        {
+            // Having the lock means that the compiler has ended.
+        }
+    }
+
+    private static bool IsAmong(string[] prefixes, string name) =>
+        prefixes.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal));
+
+    private string FileFor(CopyOrder order, string progress)
+    {
+        var isKept = !order.Library.StartsWith(scratch, StringComparison.Ordinal);
+        var folder = isKept ? Cache : Path.Combine(scratch, "copies");
+        var (copy, isUsers) = Use(
+            order.Program, folder, copies => (copies.Of(order.Library, order.IsLoadedOnce), copies.IsUsers(order.Library)));
+        var name = Path.GetFileNameWithoutExtension(order.Library);
+        var isWorthwhile = IsAmong(CompiledAhead, name) || IsAmong(CompiledWhenLoaded, name);
+        if (precompiler is null || !isKept || isUsers || !isWorthwhile || MachineCode.IsIn(copy))
+        {
+            return copy;
+        }
+
+        // One compilation uses all processors, and a second worker usually wants the same package.
+        lock (_images)
+        {
+            if (!_images.TryGetValue(copy, out var image) && !_ended.IsCancellationRequested)
+            {
+                void Announce() => remark($"precompiling {name}{progress}, once");
+                var compilation = precompiler.ImageOf(copy, () => ReferencesOf(order.Program, order.Library), Announce, _ended.Token);
+                ((Task)compilation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
+                image = _images[copy] = compilation.IsCanceled ? null : compilation.GetAwaiter().GetResult();
+            }
+
+            return image ?? copy;
+        }
     }
 
     /// <summary>The compiler must see the copies of what a package refers to. Of the rest it needs only the types.</summary>

@@ -24,7 +24,7 @@ public sealed class WorkerLauncher : IWorkerSource, IDisposable
         _remark = remark;
         _packages = AppFingerprint.OfPackages(application);
         _named = new NamedPaths(application.Request, _scratch.Path);
-        _copies = new ProgramCopies(_scratch.Path, RemarkOnce);
+        _copies = new ProgramCopies(_scratch.Path, Precompiler.Usual(), RemarkOnce);
     }
 
     public Application Application { get; private set; }
@@ -34,8 +34,6 @@ public sealed class WorkerLauncher : IWorkerSource, IDisposable
     public string Build => _build ??= AppFingerprint.Of(Application);
 
     private PostgresTemplate? Postgres { get; init; }
-
-    private Dictionary<string, string> Images { get; set; } = [];
 
     /// <summary>Builds the application, and meanwhile makes the private runtime if there is none.</summary>
     /// <exception cref="BadInput">The application does not build.</exception>
@@ -53,9 +51,7 @@ public sealed class WorkerLauncher : IWorkerSource, IDisposable
             System.Console.Error.WriteLine("Warning: on Windows, native code and finalizers in a simulation can change your real files.");
         }
 
-        var dotnet = Task.Run(
-            () => Precompiler.RequireRuntime(folder => remark($"making a private copy of .NET, once, in {folder}"), stopped),
-            CancellationToken.None);
+        var dotnet = Task.Run(() => Precompiler.RequireRuntime(remark, stopped), CancellationToken.None);
         try
         {
             var application = await Application.Of(request, nodes, remark, stopped).ConfigureAwait(false);
@@ -78,7 +74,7 @@ public sealed class WorkerLauncher : IWorkerSource, IDisposable
                 ? await PostgresTemplate.Create(request.SqlFile, isSimulated: true, stopped).ConfigureAwait(false)
                 : null;
             var launcher = new WorkerLauncher(application, runtime, remark) { Postgres = postgres };
-            await launcher.Precompile(stopped).ConfigureAwait(false);
+            launcher.PrepareCopies(stopped);
             return launcher;
         }
         finally
@@ -119,6 +115,7 @@ public sealed class WorkerLauncher : IWorkerSource, IDisposable
     /// <summary>Call it after all workers have been disposed of.</summary>
     public void Dispose()
     {
+        _copies.Dispose();
         Postgres?.Dispose();
         _named.WriteBack(_remark);
         _scratch.Dispose();
@@ -139,18 +136,15 @@ public sealed class WorkerLauncher : IWorkerSource, IDisposable
 
     private WorkerProcess Start(bool plays, bool isDebugged)
     {
-        var setup = new WorkerSetup(Application, _scratch.Path, Postgres?.Data, Images) { Plays = plays };
+        var setup = new WorkerSetup(Application, _scratch.Path, Postgres?.Data) { Plays = plays };
         return new WorkerProcess(_dotnet, setup, _copies, RemarkOnce, isDebugged);
     }
 
-    private async Task Precompile(CancellationToken stopped)
+    private void PrepareCopies(CancellationToken stopped)
     {
         try
         {
-            if (Precompiler.Usual(_remark) is { } precompiler)
-            {
-                Images = await _copies.Precompile(Application, precompiler, stopped).ConfigureAwait(false);
-            }
+            _copies.Prepare(Application, stopped);
         }
         catch
         {

@@ -12,8 +12,7 @@ namespace ActorLab.Applications;
 /// <param name="Application">What it runs.</param>
 /// <param name="Scratch">A folder for its files, which the lab removes.</param>
 /// <param name="Postgres">See <see cref="PostgresTemplate.Data"/>; null without <c>--store postgres</c>.</param>
-/// <param name="Images">See <see cref="MachineCode.Images"/>.</param>
-internal sealed record WorkerSetup(Application Application, string Scratch, string? Postgres, Dictionary<string, string> Images)
+internal sealed record WorkerSetup(Application Application, string Scratch, string? Postgres)
 {
     /// <inheritdoc cref="ProcessEnvironment.Replaced"/>
     public Dictionary<string, string?> ReplacedVariables { get; init; } = [];
@@ -68,7 +67,6 @@ public static class WorkerMain
             var setup = AgentJson.Read<WorkerSetup>(lines.Take());
             ProcessEnvironment.Replaced = setup.ReplacedVariables;
             ProcessEnvironment.Dotnet = setup.Dotnet;
-            MachineCode.Images = setup.Images;
             LoadedProgram.CopyOf = order =>
             {
                 World.IsLoading = true;

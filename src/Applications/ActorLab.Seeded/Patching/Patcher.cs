@@ -10,8 +10,9 @@ public static class Patcher
     /// <param name="from">The folder of the installed runtime, which is only read.</param>
     /// <param name="to">Gets the changed assemblies.</param>
     /// <param name="hooks">The methods to divert.</param>
+    /// <param name="willBePrecompiled">Whether to mark the <see cref="RareCode"/>.</param>
     /// <exception cref="MissingMethodException">The runtime lacks a method. The message is its name.</exception>
-    public static void Patch(string from, string to, IReadOnlyList<HookSite> hooks)
+    public static void Patch(string from, string to, IReadOnlyList<HookSite> hooks, bool willBePrecompiled = false)
     {
         using var resolver = new DefaultAssemblyResolver();
         resolver.AddSearchDirectory(from);
@@ -51,6 +52,11 @@ public static class Patcher
             foreach (var row in families.Where(row => modules.ContainsKey(row.Assembly)))
             {
                 Fix(Find(modules[row.Assembly], row), Instruction.Create(OpCodes.Ldc_I4_1));
+            }
+
+            if (willBePrecompiled)
+            {
+                RareCode.MarkIn(core);
             }
 
             foreach (var (name, module) in modules)

@@ -9,7 +9,7 @@ namespace ActorLab.Seeded;
 public static class PrivateRuntime
 {
     /// <summary>Raise it when <see cref="Patcher"/> writes something else for the same hooks.</summary>
-    private const int Revision = 5;
+    private const int Revision = 6;
 
     /// <summary>Optimised code of the other patched libraries would drop the frames by which a sentence names a call.</summary>
     private static readonly string[] Precompiled =
@@ -31,11 +31,14 @@ public static class PrivateRuntime
     /// </summary>
     /// <param name="cache">Where copies are kept.</param>
     /// <param name="making">Called before a copy is made, with its folder.</param>
-    /// <param name="precompile">Takes the path of a patched library, and gives it its machine code back; null to go without.</param>
+    /// <param name="precompile">
+    /// Takes the path of a patched library and its count, such as <c>2 of 5</c>, and gives it its machine code back; null to go without.
+    /// </param>
     /// <param name="hooks">The methods to divert; null for those of the simulated machine.</param>
     /// <returns>The copy's <c>dotnet</c>.</returns>
     /// <exception cref="CannotSimulate">This .NET lacks a hooked method, or the folder cannot be written.</exception>
-    public static string Require(string cache, Action<string> making, Action<string>? precompile = null, List<HookSite>? hooks = null)
+    public static string Require(
+        string cache, Action<string> making, Action<string, string>? precompile = null, List<HookSite>? hooks = null)
     {
         hooks ??= [.. Hooks.For(isUnix: !OperatingSystem.IsWindows()).Select(hook => hook.Site)];
         var frameworks = string.Join(' ', InstalledFrameworks());
@@ -84,7 +87,7 @@ public static class PrivateRuntime
         }
     }
 
-    private static void Make(string folder, List<HookSite> hooks, Action<string>? precompile)
+    private static void Make(string folder, List<HookSite> hooks, Action<string, string>? precompile)
     {
         var root = Path.GetFullPath("../../..", Core);
         var draft = DraftOf(folder);
@@ -101,10 +104,10 @@ public static class PrivateRuntime
             }
 
             var patched = Path.Combine(draft, Path.GetRelativePath(root, Core));
-            Patcher.Patch(Core, patched, hooks);
-            foreach (var assembly in Precompiled)
+            Patcher.Patch(Core, patched, hooks, willBePrecompiled: precompile is not null);
+            foreach (var (done, assembly) in Precompiled.Index())
             {
-                precompile?.Invoke(Path.Combine(patched, $"{assembly}.dll"));
+                precompile?.Invoke(Path.Combine(patched, $"{assembly}.dll"), $"{done + 1} of {Precompiled.Length}");
             }
 
             File.WriteAllLines(Path.Combine(draft, Contents), ContentsOf(draft).ToList());

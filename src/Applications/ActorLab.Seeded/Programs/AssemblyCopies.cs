@@ -41,6 +41,9 @@ public sealed class AssemblyCopies(ProgramAssemblies program, CopyPlan plan, str
         return copy;
     }
 
+    /// <inheritdoc cref="ProgramAssemblies.IsUsers"/>
+    public bool IsUsers(string library) => program.IsUsers(library);
+
     /// <summary>The files of the program that an assembly refers to.</summary>
     public IEnumerable<string> ReferencesOf(string library) =>
         AssemblyHeader.Of(library)?.References.Select(name => PathOf(name, library)).OfType<string>() ?? [];

@@ -7,9 +7,6 @@ public static class MachineCode
 {
     private static readonly HashSet<string> Loaded = [];
 
-    /// <summary>A precompiled image for each of some packages' paths.</summary>
-    public static IReadOnlyDictionary<string, string> Images { get; set; } = new Dictionary<string, string>();
-
     /// <summary>Whether the file is a whole assembly with precompiled code.</summary>
     public static bool IsIn(string library) => HeaderOf(library)?.ManagedNativeHeaderDirectory.Size > 0;
 
@@ -17,24 +14,23 @@ public static class MachineCode
     public static bool IsWhole(string library) => HeaderOf(library) is not null;
 
     /// <summary>Precompiled code serves only the first context that loads a file, so the others get copies.</summary>
-    /// <param name="package">Its rewritten copy, or the original if it needs none.</param>
+    /// <param name="package">Its precompiled image or its rewritten copy, or the original if it has neither.</param>
     /// <param name="scratch">A folder that only the calling context has.</param>
     /// <param name="isLabs">Whether the lab itself may have loaded it.</param>
     public static string FileFor(string package, string scratch, bool isLabs)
     {
-        var image = Images.GetValueOrDefault(package, package);
-        if (!IsIn(image))
+        if (!IsIn(package))
         {
             return package;
         }
 
-        var path = Loaded.Add(image) && !isLabs ? image : Path.Combine(scratch, Path.GetFileName(package));
+        var path = Loaded.Add(package) && !isLabs ? package : Path.Combine(scratch, Path.GetFileName(package));
 
         // .NET asks again for an assembly that is wanted in another version, and writing over the loaded file would crash the process.
         if (!File.Exists(path))
         {
             Directory.CreateDirectory(scratch);
-            File.Copy(image, path);
+            File.Copy(package, path);
         }
 
         return path;
