@@ -50,6 +50,7 @@ public sealed class HostedScenario : IDisposable
     private readonly NodeId _here;
     private readonly TimeSpan _stopLimit;
     private readonly List<RoleClock> _clocks = [];
+    private readonly Lazy<Task> _tidying;
     private NodeRecording? _recording;
     private CrashPoint? _crashAt;
     private IActorRef? _supervisor;
@@ -58,6 +59,7 @@ public sealed class HostedScenario : IDisposable
     internal HostedScenario(NodeId here, ScenarioSetup setup, NodeLimits limits)
     {
         (_here, _setup, _stopLimit) = (here, setup, limits.StopLimit);
+        _tidying = new(TidyDisks);
         Feed = setup.FeedDir is { } folder ? new FeedWriter(folder, setup.Plan, here) : null;
         Operations = new OperationGateway(setup.Scenario.Name, limits.OperationsWaiting) { Time = Time };
         Time.Follow(setup.Time);
@@ -151,6 +153,7 @@ public sealed class HostedScenario : IDisposable
     {
         var began = Stopwatch.GetTimestamp();
         Operations.Stop($"{Name} on {_here}");
+        await TidyBeforeEnd().ConfigureAwait(false);
         if (_supervisor is not null && !await _supervisor.GracefulStop(_stopLimit).ConfigureAwait(false))
         {
             throw new NodeBusy($"{Name} did not stop on {_here} within {_stopLimit.TotalSeconds:0.#} s: a turn or a disk write is still running.");
@@ -163,6 +166,28 @@ public sealed class HostedScenario : IDisposable
         }
 
         Dispose();
+    }
+
+    /// <summary>Has the roles' disks give back their room, once. What takes too long is done after their next boot.</summary>
+    internal Task TidyBeforeEnd() => _tidying.Value;
+
+    private async Task TidyDisks()
+    {
+        if (_system is null)
+        {
+            return;
+        }
+
+        List<Task> tidied = [];
+        foreach (var actor in Roles.Select(role => RoleDirectory.Of(_system).ActorOf(Plan.Label, role.Address)).OfType<IActorRef>())
+        {
+            var tidy = new DiskActor.Tidy();
+            actor.Tell(tidy);
+            tidied.Add(tidy.Done.Task);
+        }
+
+        Task over = Task.WhenAny(Task.WhenAll(tidied), _system.WhenTerminated);
+        await over.WaitAsync(_stopLimit / 2).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private ShardedScenario StartSharding(RoleHost host)
