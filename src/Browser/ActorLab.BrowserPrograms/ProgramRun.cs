@@ -99,7 +99,7 @@ internal sealed class ProgramRun : IApplicationRun
     /// <summary>Null if a saved spec would do what this run has done.</summary>
     public string? WhyNoSpec =>
         _program.HasTests ? "These are tests already: Download gives their files."
-        : _cluster.Loop.IsShuffled && !IsArrangedByLab ? "A spec runs on real threads, which cannot repeat this order of messages: use Share."
+        : _cluster.Loop.IsShuffled && !IsArrangedByLab ? "A spec cannot repeat this order of messages: use Share."
         : _program.IsWeb && !IsArrangedByLab ? "A spec cannot repeat the requests to this web application: use Download and lab play."
         : _settings.LacksSeeds && !_hasJoined ? "A simulation would give these nodes seed nodes: join them first, or name some."
         : null;

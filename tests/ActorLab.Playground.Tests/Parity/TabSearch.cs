@@ -33,7 +33,8 @@ internal sealed record TabSearch(string Code, int Seeds, string[] Moves)
         var trials = new List<string>();
         for (var seed = 1; seed <= Seeds; seed++)
         {
-            var trial = Ask(new() { ["do"] = "try-seed", ["setup"] = Setup, ["plan"] = plan.DeepClone(), ["seed"] = seed, ["shrinks"] = true });
+            var trial = Ask(
+                new() { ["do"] = "try-seed", ["setup"] = Setup, ["plan"] = plan.DeepClone(), ["seed"] = seed, ["shrinks"] = true });
             var output = (bool)trial["printsOtherwise"]! ? "prints otherwise" : null;
             trials.Add($"{trial["command"]}: {trial["verdict"]}. {trial["sentence"] ?? output}".TrimEnd());
             if ($"{trial["verdict"]}" == "violated")

@@ -75,7 +75,8 @@ public sealed record LateStorm(long Seed, int Skip, int Until)
     public async Task Play(string faults, Application application, TimeSpan patience, Action<FaultAction> strike)
     {
         var time = StormGenerator.UsualTime(patience) / 2;
-        var drawn = StormGenerator.Draw(FaultList.Parse(faults, FaultHosts.SimulatedApplication), application, Seed, time, patience, rate: 1);
+        var kinds = FaultList.Parse(faults, FaultHosts.SimulatedApplication);
+        var drawn = StormGenerator.Draw(kinds, application, Seed, time, patience, rate: 1);
         var plan = StormGenerator.OneAtATime(drawn.Plan, patience);
         var all = FaultSpans.FaultsOf(plan);
         var now = TimeSpan.Zero;

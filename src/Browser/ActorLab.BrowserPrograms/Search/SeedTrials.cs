@@ -1,7 +1,6 @@
 using ActorLab.Applications;
 using ActorLab.Checking;
 using ActorLab.Console;
-using ActorLab.Core;
 using ActorLab.Inspection;
 using ActorLab.Playground;
 using ActorLab.Seeded;
@@ -78,8 +77,8 @@ internal sealed class SeedTrials(IPageApplication application, ClusterSetup setu
         return shortest;
     }
 
-    private static bool IsSeed(ClusterMoment moment) =>
-        Commands.WordsOf(moment.Command ?? "") is [var palette, var name, ..] && $"{palette} {name}" is LateStorm.Name or ProgramCommands.Shuffle;
+    private static bool IsSeed(ClusterMoment moment) => Commands.WordsOf(moment.Command ?? "") is [var palette, var name, ..]
+        && $"{palette} {name}" is LateStorm.Name or ProgramCommands.Shuffle;
 
     private static UsualOutcome OutcomeOf(ClusterRun run)
     {
@@ -103,12 +102,11 @@ internal sealed class SeedTrials(IPageApplication application, ClusterSetup setu
     {
         var run = Play(command, out var broken);
         var end = run.Now;
-        var outcome = plan.Usual is null ? null : OutcomeOf(run);
+        var printsOtherwise = plan.Usual is not null && OutcomeOf(run).Printed != plan.Usual.Printed;
         var failure = broken is not null ? $"“{broken.Name}” is broken. {broken.Sentence}" : OtherFailure(run);
         var doubt = DoubtOf(end);
         var verdict = failure is not null ? VerdictKind.Violated : doubt is not null ? VerdictKind.Undecided : VerdictKind.Holds;
-        var trial = new SeedTrial(verdict, failure ?? doubt, command, TimedMove.UpTo(end, end.Time), outcome?.Printed != plan.Usual?.Printed);
-        return (trial, broken?.Name);
+        return (new SeedTrial(verdict, failure ?? doubt, command, TimedMove.UpTo(end, end.Time), printsOtherwise), broken?.Name);
     }
 
     /// <summary>A program without checks still fails if it logs an error, or ends with an exit code, that the usual order lacks.</summary>
@@ -124,18 +122,19 @@ internal sealed class SeedTrials(IPageApplication application, ClusterSetup setu
             : null;
     }
 
-    /// <summary>Plays a copy of the reader's run, until it is over or a further check breaks.</summary>
+    /// <summary>Plays a copy of the reader's run, until it is over or has failed.</summary>
     /// <param name="command">That of a seed; null for the usual order.</param>
-    /// <param name="broken">That check; null for none.</param>
+    /// <param name="broken">The check that breaks; null for none.</param>
     private ClusterRun Play(string? command, out RunFinding? broken)
     {
         var needsRecord = !plan.HasFaults || plan.Before.Exists(move => move.Contains(" message ", StringComparison.Ordinal));
         var run = new ClusterRun(setup, application, report, needsRecord);
         run.Restore(plan.Before);
         var start = run.Now;
+        var end = start.Time + MaxMicrosOfSeed;
         var reply = command is null ? null : run.Obey(command);
         run.Restore(plan.After);
-        while (Broken() is null && run.Now.Ending is null && run.Now.Time < start.Time + MaxMicrosOfSeed && GoesOn())
+        while (Broken() is null && OtherFailure(run) is null && run.Now.Ending is null && run.Now.Time < end && GoesOn())
         {
             run.Next();
             report(run.Now.Name);

@@ -99,8 +99,8 @@ function reportWithoutFailure(backend, { trials, plan }) {
     known.length > 0 && make("p", {}, `Broken in the usual order too: ${known.join(", ")}.`),
     plan.hasFaults && !hasDescription && make("p", { class: "hint" },
       "Only the cluster and the processes were checked. Wrong answers can pass until you add a description with checks of your data."),
-    others.length > 0 && make("p", {}, `${counted(others.length, "run")} printed something else than the usual order. `,
-      closingButton("Show one", () => showTrial(backend, others[0], "The program prints something else than in the usual order."))),
+    others.length > 0 && make("p", {}, `${counted(others.length, "run")} printed other lines than the usual order does. `,
+      closingButton("Show one", () => showTrial(backend, others[0], "The program prints other lines than in the usual order."))),
   ];
 }
 
@@ -121,7 +121,7 @@ export async function findBug(backend, fromHere) {
     const plan = await backend.ask({ do: "plan-search", fromHere });
     if (!sheet.open) return;
     say(method, plan.hasFaults
-      ? `Your program runs under random faults, for ${MAX_MINUTES} minutes at most.`
+      ? `Your program runs under random faults, for about ${MAX_MINUTES} minutes or until it fails.`
       : `Your program runs with up to ${MAX_ORDERS} other orders of its messages.`);
     const search = new BugSearch(backend, setup, plan);
     sheet.addEventListener("close", () => search.stop());
