@@ -138,6 +138,23 @@ public sealed class BugSearchTests(PageProcess page) : IClassFixture<PageProcess
         Assert.Equal(Enumerable.Range(1, 12).Select(seed => $"client storm {seed}: holds."), found.Trials);
     }
 
+    [Fact]
+    public async Task A_cluster_that_was_broken_before_the_search_never_holds()
+    {
+        const string Program = """
+            var system = Akka.Actor.ActorSystem.Create("shop", "akka.actor.provider = cluster, " +
+                "akka.cluster.seed-nodes = [\"akka.tcp://shop@localhost:4053\"], akka.remote.dot-netty.tcp.port = 4053");
+            _ = Akka.Cluster.Cluster.Get(system);
+            if (await Task.Run(Console.ReadLine) == "crash") throw new InvalidOperationException();
+            await system.WhenTerminated;
+            """;
+        string[] moves = ["@15000000 program input crash --node n3", "@16000000 node start n3"];
+
+        var found = await page.Search(TabSearch.Of(new() { ["Program.cs"] = Program }, seeds: 1, moves));
+
+        Assert.Equal(["client storm 1: undecided. “Nodes Keep Running” was broken before the search began."], found.Trials);
+    }
+
     private static Dictionary<string, string> Greeting(string relay) => new()
     {
         ["Program.cs"] = $"""

@@ -9,7 +9,8 @@ public sealed class SimulatedPostgresSpecs : IDisposable
 {
     private static readonly string[] BackOffice = ["--app", Apps.Example("shop-database.cs"), "--store", "postgres"];
 
-    private readonly Workplace _here = new();
+    /// <summary>With an empty cache, the first run also precompiles Entity Framework and Npgsql.</summary>
+    private readonly Workplace _here = new() { Limit = TimeSpan.FromMinutes(15) };
 
     [PostgresFact]
     public async Task Four_short_storms_of_the_database_hold_and_repeat() => Assert.Matches(

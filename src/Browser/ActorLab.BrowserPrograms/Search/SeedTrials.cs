@@ -92,11 +92,6 @@ internal sealed class SeedTrials(IPageApplication application, ClusterSetup setu
     private static AkkaLogLine? FirstErrorOf(ClusterRun run) =>
         ((ProgramRun)run.Latest.Application).HasTests ? null : run.Latest.Log!.All.FirstOrDefault(line => line.Level == "error");
 
-    /// <summary>A run that ends without an exit code was stopped by the tab, or has crashed as it does in the usual order.</summary>
-    private static string? DoubtOf(ClusterMoment end) => end is { Ending: { } stop, ExitCode: null } ? stop
-        : Array.Find(end.Verdicts, verdict => verdict.Verdict == VerdictKind.Undecided) is { } open ? $"{open.Name}: {open.Sentence}"
-        : null;
-
     /// <returns>The trial, and the name of the check that it breaks, if any.</returns>
     private (SeedTrial Trial, string? Check) Try(string command)
     {
@@ -107,6 +102,24 @@ internal sealed class SeedTrials(IPageApplication application, ClusterSetup setu
         var doubt = DoubtOf(end);
         var verdict = failure is not null ? VerdictKind.Violated : doubt is not null ? VerdictKind.Undecided : VerdictKind.Holds;
         return (new SeedTrial(verdict, failure ?? doubt, command, TimedMove.UpTo(end, end.Time), printsOtherwise), broken?.Name);
+    }
+
+    /// <summary>Why a run that has found nothing does not hold; null if it does.</summary>
+    private string? DoubtOf(ClusterMoment end)
+    {
+        // The tab has stopped it, or it has crashed as it does in the usual order.
+        if (end is { Ending: { } stop, ExitCode: null })
+        {
+            return stop;
+        }
+
+        if (plan.HasFaults && Array.Find(end.Verdicts, verdict => verdict.IsBroken) is { } broken)
+        {
+            return $"“{broken.Name}” was broken before the search began.";
+        }
+
+        var open = Array.Find(end.Verdicts, verdict => verdict.Verdict == VerdictKind.Undecided);
+        return open is null ? null : $"{open.Name}: {open.Sentence}";
     }
 
     /// <summary>A program without checks still fails if it logs an error, or ends with an exit code, that the usual order lacks.</summary>

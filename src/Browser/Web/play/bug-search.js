@@ -97,6 +97,7 @@ function reportWithoutFailure(backend, { trials, plan }) {
   return [
     make("p", { role: "status" }, `${result} ${summaryOf(trials)}`),
     known.length > 0 && make("p", {}, `Broken in the usual order too: ${known.join(", ")}.`),
+    !plan.hasFaults && make("p", { class: "hint" }, "A run fails if a test or a check fails, a process crashes, or an error is logged."),
     plan.hasFaults && !hasDescription && make("p", { class: "hint" },
       "Only the cluster and the processes were checked. Wrong answers can pass until you add a description with checks of your data."),
     others.length > 0 && make("p", {}, `${counted(others.length, "run")} printed other lines than the usual order does. `,
@@ -109,6 +110,7 @@ function reportWithoutFailure(backend, { trials, plan }) {
  * @param {boolean} fromHere Whether the search begins at the moment that is shown.
  */
 export async function findBug(backend, fromHere) {
+  const { compiled } = backend;
   const setup = backend.saved?.setup;
   if (!setup) return;
   backend.pause();
@@ -130,7 +132,8 @@ export async function findBug(backend, fromHere) {
     }).finally(() => search.stop());
     if (!search.failure) return put(body, reportWithoutFailure(backend, search));
     sheet.close();
-    await showTrial(backend, search.failure, search.failure.sentence ?? "");
+    const isSameRun = backend.compiled === compiled && backend.saved?.setup.name === setup.name;
+    if (isSameRun) await showTrial(backend, search.failure, search.failure.sentence ?? "");
   } catch (error) {
     put(body, make("p", { class: "bad" }, messageOf(error)));
   }
