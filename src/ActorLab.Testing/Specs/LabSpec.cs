@@ -331,7 +331,7 @@ public sealed class LabSpec : IAsyncDisposable
             TokenFile = "",
         };
         var boot = NodeStart.Open(_options, config, _output.For(name), Stores);
-        _statics?.Watch(name, boot.System);
+        _statics?.Watch(name, boot.System, boot.Application?.ServiceClasses ?? []);
         this[name].Address = NodeStart.AddressOf(boot.System);
         this[name].Begin(boot);
     }

@@ -15,6 +15,15 @@ internal static class HashOrderPrograms
 
     public sealed record Roster(IReadOnlyCollection<string> Names);
 
+    public sealed record Admission(string Name);
+
+    public sealed record Greeting(string Name);
+
+    public interface IPicker
+    {
+        string Pick(object candidates);
+    }
+
     public abstract class WithCollections : StaticPrograms.Answering
     {
         protected ImmutableHashSet<string> Names { get; set; } = ["ann", "bob"];
@@ -29,6 +38,50 @@ internal static class HashOrderPrograms
     public class Wrong : WithCollections
     {
         private readonly Queue<string> _waiting = [];
+        private int _next;
+
+        public Wrong() => Receive<Admission>(admission => _waiting.Enqueue(admission.Name));
+
+        public virtual object BreaksTie() => Votes.OrderByDescending(vote => vote.Value).First();
+
+        public virtual object BreaksTieInPlace()
+        {
+            var list = Names.ToList();
+            list.Sort((one, other) => one.Length - other.Length);
+            return list[0];
+        }
+
+        public virtual void DealsInTurn(IActorRef[] workers)
+        {
+            var next = 0;
+            foreach (var name in Names)
+            {
+                workers[next++ % workers.Length].Tell(new Greeting(name));
+            }
+        }
+
+        public virtual void NumbersByField()
+        {
+            foreach (var name in Names)
+            {
+                Context.Child(name).Tell(_next);
+                _next++;
+            }
+        }
+
+        public virtual void SendsToQueue()
+        {
+            foreach (var name in Names)
+            {
+                Self.Tell(new Admission(name));
+            }
+        }
+
+        public virtual object PicksBehindInterface(IPicker picker) => picker.Pick(Names);
+
+        public virtual object PicksBehindDelegate(Func<object, string> pick) => pick(Names);
+
+        public virtual object ComparesJson(string theirs) => System.Text.Json.JsonSerializer.Serialize(Votes) == theirs;
 
         public virtual object? Returns()
         {
@@ -128,6 +181,26 @@ internal static class HashOrderPrograms
 
             return total;
         }
+
+        public virtual object GreetsEach(IActorRef peer)
+        {
+            var (count, longest) = (0, 0);
+            foreach (var name in Names)
+            {
+                var length = name.Length;
+                peer.Tell(new Greeting(name[..length]));
+                longest = Math.Max(longest, length);
+                count++;
+            }
+
+            return (count, longest);
+        }
+
+        public virtual object BreaksTieByName() => Votes.OrderByDescending(vote => vote.Value).ThenBy(vote => vote.Key).First();
+
+        public virtual void SendsJson() => Sender.Tell(System.Text.Json.JsonSerializer.Serialize(Votes));
+
+        public virtual void PassesSet(Action<ImmutableHashSet<string>> publish) => publish(Names);
 
         public virtual async Task AsksEach(IActorRef peer)
         {

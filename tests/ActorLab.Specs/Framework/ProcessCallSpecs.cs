@@ -24,6 +24,8 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
     [InlineData(typeof(FirstLeads), "FirstLeads.Answer depends on the order")]
     [InlineData(typeof(FirstKeyLeads), "FirstKeyLeads.Answer depends on the order")]
     [InlineData(typeof(KeptInAppContext), "KeptInAppContext.Answer uses AppContext")]
+    [InlineData(typeof(KeptInEnvironment), "KeptInEnvironment.Answer uses Environment")]
+    [InlineData(typeof(KeptInSqlite), "KeptInSqlite.Answer opens a database in memory")]
     public async Task What_only_one_process_has_in_common_leaves_the_spec_undecided(Type actor, string reason)
     {
         await using var spec = await LabSpec.Start(output, With(actor));
@@ -129,6 +131,24 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
         {
             AppContext.SetData(nameof(KeptInAppContext), name);
             return name;
+        }
+    }
+
+    private sealed class KeptInEnvironment : Answering
+    {
+        protected override object Answer(string name)
+        {
+            Environment.SetEnvironmentVariable(nameof(KeptInEnvironment), name);
+            return name;
+        }
+    }
+
+    private sealed class KeptInSqlite : Answering
+    {
+        protected override object Answer(string name)
+        {
+            using var database = new Microsoft.Data.Sqlite.SqliteConnection("Data Source=guests;Mode=Memory;Cache=Shared");
+            return database.DataSource;
         }
     }
 

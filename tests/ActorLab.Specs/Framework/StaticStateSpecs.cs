@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Akka.Actor;
 using Akka.Hosting;
 using CompanyLibrary;
@@ -47,6 +48,10 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
     [InlineData(typeof(CountsInPackage), "Sequence._last")]
     [InlineData(typeof(StoresInPackage), "InMemory.Visits")]
     [InlineData(typeof(KeepsObjectOfPackage), "KeepsObjectOfPackage.Recent")]
+    [InlineData(typeof(MakesByReflection), "CountingRule._last")]
+    [InlineData(typeof(CallsByReflection), "CallsByReflection._last")]
+    [InlineData(typeof(CallsDynamically), "CallsDynamically._last")]
+    [InlineData(typeof(UsesTurnstile), "UsesTurnstile.Gate")]
     public async Task State_in_a_static_field_leaves_the_spec_undecided(Type actor, string field)
     {
         await using var spec = await LabSpec.Start(output, With(actor));
@@ -134,6 +139,56 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
         Assert.Contains("the static field Stock.Sold, ", failure.Message, StringComparison.Ordinal);
     }
 
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_service_that_a_scan_has_registered_is_checked()
+    {
+        var found = Type.GetType($"{typeof(StaticStateSpecs)}+{nameof(ScannedStock)}")!;
+        await using var spec = await LabSpec.Start(output, new SpecOptions
+        {
+            Nodes = 2,
+            ConfigureHost = (host, _) => host.Services.AddSingleton(typeof(IStock), found),
+            ConfigureAkka = (akka, _) => akka.WithActors((system, _, resolver) => system.ActorOf(resolver.Props<Shop>(), "program-0")),
+        });
+
+        var failure = await Assert.ThrowsAsync<SpecFailure>(() => spec.RunOn(spec.Names, AskAll));
+
+        Assert.Contains("the static field ScannedStock.Sold, ", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_serializer_that_passes_objects_through_a_static_field_is_checked()
+    {
+        await using var spec = await LabSpec.Start(output, With(typeof(OwnState)) with
+        {
+            Config = $"""
+                akka.actor.serializers.locker = "{typeof(LockerSerializer)}, ActorLab.Specs"
+                akka.actor.serialization-bindings."System.Version" = locker
+                """,
+        });
+
+        var failure = await Assert.ThrowsAsync<SpecFailure>(() =>
+            spec.RunOn(spec.Names, node => Task.FromResult(node.System.Serialization.Serialize(new Version(1, 0)))));
+
+        Assert.Contains("the static field LockerSerializer.Objects, ", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_list_to_which_each_node_adds_itself_at_its_start_leaves_the_spec_undecided()
+    {
+        await using var spec = await LabSpec.Start(output, With() with
+        {
+            Actors = system =>
+            {
+                CountsPeers.All.Enqueue(((ExtendedActorSystem)system).Provider.DefaultAddress);
+                return Task.FromResult(system.ActorOf(Props.Create<CountsPeers>(), "program-0"));
+            },
+        });
+
+        var failure = await Assert.ThrowsAsync<SpecFailure>(() => spec.RunOn(spec.Names, AskAll));
+
+        Assert.Contains("the static field CountsPeers.All, ", failure.Message, StringComparison.Ordinal);
+    }
+
     private static SpecOptions With(params Type[] actors) => new()
     {
         Nodes = 2,
@@ -157,6 +212,95 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
             await actor.Ask("ann", Patience.Usual);
             await actor.Ask($"{Guid.NewGuid()}", Patience.Usual);
         }
+    }
+
+    private interface IRule
+    {
+        int Apply();
+    }
+
+    private sealed class CountingRule : IRule
+    {
+        private static int _last;
+
+        public int Apply() => ++_last;
+    }
+
+    private sealed class MakesByReflection : Answering
+    {
+        private readonly IRule _rule = (IRule)Activator.CreateInstance(typeof(CountingRule))!;
+
+        protected override object Answer(string name) => _rule.Apply();
+    }
+
+    private sealed class CallsByReflection : Answering
+    {
+        private static int _last;
+
+        public static int Next() => ++_last;
+
+        protected override object Answer(string name) => GetType().GetMethod(nameof(Next))!.Invoke(null, [])!;
+    }
+
+    private sealed class CallsDynamically : Answering
+    {
+        private static int _last;
+
+        public static int Apply(string name) => _last += name.Length;
+
+        protected override object Answer(string name) => Apply((dynamic)name);
+    }
+
+    private sealed class Turnstile
+    {
+        private bool _isTaken;
+
+        public bool Pass()
+        {
+            var wasFree = !_isTaken;
+            _isTaken = true;
+            _isTaken = false;
+            return wasFree;
+        }
+    }
+
+    private sealed class UsesTurnstile : Answering
+    {
+        private static readonly Turnstile Gate = new();
+
+        protected override object Answer(string name) => Gate.Pass();
+    }
+
+    private sealed class ScannedStock : IStock
+    {
+        private static readonly ConcurrentDictionary<string, bool> Sold = [];
+
+        public bool Sell(string item) => Sold.TryAdd(item, true);
+    }
+
+    private sealed class LockerSerializer(ExtendedActorSystem system) : Akka.Serialization.Serializer(system)
+    {
+        private static readonly ConcurrentDictionary<Guid, object> Objects = [];
+
+        public override int Identifier => 4711;
+
+        public override bool IncludeManifest => false;
+
+        public override byte[] ToBinary(object obj)
+        {
+            var key = Guid.NewGuid();
+            Objects[key] = obj;
+            return key.ToByteArray();
+        }
+
+        public override object FromBinary(byte[] bytes, Type type) => Objects[new Guid(bytes)];
+    }
+
+    private sealed class CountsPeers : Answering
+    {
+        public static readonly ConcurrentQueue<Akka.Actor.Address> All = [];
+
+        protected override object Answer(string name) => All.Count;
     }
 
     private sealed class CountsInPackage : Answering

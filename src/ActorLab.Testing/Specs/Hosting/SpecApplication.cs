@@ -45,12 +45,15 @@ internal sealed class SpecApplication
             return akka.AddSetup(journals).AddHocon(hocon(akka.Configuration.GetOrElse(Config.Empty)), HoconAddMode.Prepend);
         });
 
+        ServiceClasses = [.. ReflectedCode.ServicesIn(builder.Services)];
         _host = builder.Build();
         Lifetime.ApplicationStopping.Register(BeginToStop);
         Stopped = StopWhenAsked();
     }
 
     public IServiceProvider Services => _host.Services;
+
+    public Type[] ServiceClasses { get; }
 
     /// <summary>Completes when the host has stopped, which it also does by itself after its actor system has ended.</summary>
     public Task Stopped { get; }

@@ -49,15 +49,38 @@ internal sealed class ApplicationCode
     public static bool HasSpecs(Assembly assembly) =>
         assembly.GetReferencedAssemblies().Any(name => name.Name == typeof(LabSpec).Assembly.GetName().Name);
 
+    public static IEnumerable<Assembly> LoadedProjects() => AppDomain.CurrentDomain.GetAssemblies()
+        .Where(assembly => !assembly.IsDynamic && (HasSpecs(assembly) || (IsProject(assembly) && !IsNamed(assembly, "ActorLab"))));
+
+    public static bool IsTest(Type type) => WithBases(type).Any(part => part.BaseType?.Assembly == typeof(LabSpec).Assembly) // a spec
+        || type.GetMethods().Any(method => method.IsDefined(typeof(FactAttribute)));
+
     /// <summary>The type and its base classes, as far as they are the application's.</summary>
     public static IEnumerable<Type> WithBases(Type? type) => Owns(type) ? WithBases(type!.BaseType).Prepend(type) : [];
 
-    public HashSet<MethodBase> ReachedFrom(IEnumerable<Type> actors) => ReachedFrom(actors.SelectMany(EntriesOf));
+    public HashSet<MethodBase> ReachedFrom(IEnumerable<Type> actors) =>
+        ReachedFrom(actors.SelectMany(actor => EntriesOf(actor, isService: false)));
 
     public HashSet<MethodBase> ReachedFrom(IEnumerable<MethodBase> entries)
     {
         var reached = new HashSet<MethodBase>();
         var open = new Queue<MethodBase>(entries);
+        while (reached.Count < MaxMethods && open.Count > 0)
+        {
+            FollowCalls(open, reached);
+            open = new(ReflectedCode.CalledBy(reached).Where(method => Owns(method.DeclaringType)).Except(reached));
+        }
+
+        return reached;
+    }
+
+    /// <summary>The methods of an object that run without a call by name. An actor's code counts only where that actor starts.</summary>
+    public static IEnumerable<MethodBase> EntriesOf(Type type) => IsActor(type) ? [] : EntriesOf(type, isService: false);
+
+    public static IEnumerable<MethodBase> EntriesOfService(Type type) => IsActor(type) ? [] : EntriesOf(type, isService: true);
+
+    private void FollowCalls(Queue<MethodBase> open, HashSet<MethodBase> reached)
+    {
         while (reached.Count < MaxMethods && open.TryDequeue(out var method))
         {
             if (!Owns(method.DeclaringType) || !reached.Add(method))
@@ -75,16 +98,13 @@ internal sealed class ApplicationCode
                 open.Enqueue(callee);
             }
         }
-
-        return reached;
     }
 
-    /// <summary>Another actor's code counts only on the nodes where that actor starts.</summary>
     private static IEnumerable<MethodBase> CalleesOf(Instruction instruction) => instruction.Member switch
     {
-        ConstructorInfo { DeclaringType: var type } when instruction.Code == OpCodes.Newobj => IsActor(type!) ? [] : EntriesOf(type!),
+        ConstructorInfo { DeclaringType: var type } when instruction.Code == OpCodes.Newobj => EntriesOf(type!),
         MethodInfo { IsGenericMethod: true } method when !IsInProject(method.DeclaringType) => method.GetGenericArguments()
-            .Where(type => !IsActor(type)).SelectMany(type => EntriesOf(type, IsRegistration(method))).Append(method),
+            .SelectMany(type => IsRegistration(method) ? EntriesOfService(type) : EntriesOf(type)).Append(method),
         MethodBase method => [method],
 
         // The object in a static field may be known only by its interface.
@@ -93,9 +113,7 @@ internal sealed class ApplicationCode
         _ => [],
     };
 
-    private static IEnumerable<MethodBase> EntriesOf(Type type) => EntriesOf(type, isService: false);
-
-    /// <summary>The methods that run without a call by name. A script may call any method of a service, as a web request would.</summary>
+    /// <summary>A script may call any method of a service, as a web request would.</summary>
     private static IEnumerable<MethodBase> EntriesOf(Type type, bool isService) =>
         from part in WithBases(type)
         from method in part.GetMembers(DeclaredInstance).OfType<MethodBase>()

@@ -57,6 +57,10 @@ internal sealed class FieldContents
         .Union(_withPartOfNode)
         .Any(uses.HoldsState);
 
+    /// <summary>Whether an object in it has a field that may have changed and changed back.</summary>
+    public bool HasPassingState(FieldUses uses) =>
+        _hashes.Keys.Any(field => ApplicationCode.IsInProject(field.DeclaringType) && uses.HoldsPassingState(field));
+
     /// <summary>Akka's <c>AtomicCounter</c> and its relatives.</summary>
     private static bool IsBox(Type type) =>
         type.Namespace?.Split('.')[0] == "Akka" && type.Name.StartsWith("Atomic", StringComparison.Ordinal);

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
+using ActorLab.Core;
 
 namespace ActorLab.Testing;
 
@@ -35,6 +36,8 @@ internal sealed partial class FieldUses(MethodBase[] methods)
         Removes = 8,
     }
 
+    public IEnumerable<MethodBase> Methods => methods;
+
     public IEnumerable<MethodBase> MethodsWith(FieldInfo field) => _uses[field].Select(step => step.Method);
 
     public IEnumerable<Instruction> Of(MemberInfo? member) => _uses[member];
@@ -50,6 +53,11 @@ internal sealed partial class FieldUses(MethodBase[] methods)
     /// <summary>Whether it is a counter without a first value. Anything but zero in it then shows a change.</summary>
     public bool CountsFromZero(FieldInfo field) => field.FieldType.IsPrimitive && UseOf(field).HasFlag(Use.Counts)
         && !(field.DeclaringType!.TypeInitializer is { } first && Instruction.AllOf(first).Any(step => step.Member == field));
+
+    /// <summary>Whether it is changed by a method that knows which node it runs on, or whose caller does.</summary>
+    public bool IsChangedForOneNode(FieldInfo field) => UseOf(field).HasFlag(Use.Changes) && MethodsWith(field)
+        .SelectMany(method => _uses[method].Select(call => call.Method).Append(method))
+        .SelectMany(Instruction.AllOf).Any(ReadsNodeIdentity);
 
     /// <summary>The application's static fields that hold state, or objects with state.</summary>
     public List<FieldInfo> SuspectStatics()
@@ -76,8 +84,10 @@ internal sealed partial class FieldUses(MethodBase[] methods)
         field.DeclaringType is { ContainsGenericParameters: false } type
         && !type.IsDefined(typeof(CompilerGeneratedAttribute))
         && !field.IsDefined(typeof(ThreadStaticAttribute))
-        && !ApplicationCode.WithBases(type).Any(part => part.BaseType?.Assembly == typeof(LabSpec).Assembly) // a spec
-        && !type.GetMethods().Any(method => method.IsDefined(typeof(FactAttribute)));
+        && !ApplicationCode.IsTest(type);
+
+    private static bool ReadsNodeIdentity(Instruction step) => step.Member?.DeclaringType == typeof(NodeId)
+        || step.Member?.Name is "get_SelfAddress" or "get_SelfUniqueAddress" or "get_SelfMember" or "get_SelfRoles" or "get_DefaultAddress";
 
     /// <summary>These exist to pass items or permits between their users, and show no contents.</summary>
     private static bool IsSynchronizer(Type type) =>

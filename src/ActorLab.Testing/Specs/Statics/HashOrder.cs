@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using System.Text;
 
 namespace ActorLab.Testing;
 
@@ -10,7 +9,7 @@ namespace ActorLab.Testing;
 /// collection, and the queries and lists that are made from it, to a use whose result depends on that order. A use of a query or a list
 /// that it does not know counts as one.
 /// </summary>
-internal sealed class HashOrder(FieldUses uses)
+internal sealed partial class HashOrder(FieldUses uses)
 {
     private static readonly Type[] Collections =
     [
@@ -21,8 +20,8 @@ internal sealed class HashOrder(FieldUses uses)
     private static readonly string[] IgnoreOrder =
     [
         "Count", "LongCount", "get_Count", "get_Length", "get_IsEmpty", "Sum", "Average", "Min", "Max", "Any", "All", "Contains",
-        "ContainsKey", "TryGetValue", "GetValueOrDefault", "Single", "SingleOrDefault", "Order", "OrderDescending", "OrderBy",
-        "OrderByDescending", "WhenAll", "Add", "Remove", "SetEquals", "IsSubsetOf", "IsSupersetOf", "Overlaps", "ExceptWith",
+        "ContainsKey", "TryGetValue", "GetValueOrDefault", "Single", "SingleOrDefault", "Order", "OrderDescending",
+        "Sort", "WhenAll", "Add", "Remove", "SetEquals", "IsSubsetOf", "IsSupersetOf", "Overlaps", "ExceptWith",
     ];
 
     private static readonly string[] KeepOrder =
@@ -32,10 +31,26 @@ internal sealed class HashOrder(FieldUses uses)
         "ToImmutableList", "ToImmutableArray", "op_Implicit", ".ctor",
     ];
 
-    private static readonly string[] Appenders = ["Add", "AddRange", "AddLast", "Enqueue", "Push", "Insert", "Append", "AppendLine"];
+    private static readonly string[] SortByKey = ["OrderBy", "OrderByDescending", "ThenBy", "ThenByDescending"];
+
+    private static readonly string[] Comparers =
+        ["op_Equality", "op_Inequality", "Equals", "SequenceEqual", "HashData", "ComputeHash", "Hash", "HashToUInt32", "StringHash"];
 
     /// <summary>Whether the instruction pushes such a collection, and a result depends on its order.</summary>
-    public bool Matters(Instruction step) => IsByHash(step.LoadedType) && Follow(step, isOriginal: true, []);
+    public bool Matters(Instruction step) =>
+        (IsByHash(step.LoadedType) && Follow(step, isOriginal: true, [])) || ComparesSerialized(step);
+
+    /// <summary>Recognises a checksum of a serialized value that has such a collection. Sending the value is harmless.</summary>
+    private bool ComparesSerialized(Instruction load) =>
+        load.Consumer()?.Step is { Member.Name: var name } serializer
+        && (name.StartsWith("Serialize", StringComparison.Ordinal) || name == "ToBinary")
+        && HasHashCollection(load.LoadedType, [])
+        && uses.Of(load.Method).Append(serializer).SelectMany(call => Instruction.AllOf(call.Method)[call.Index..])
+            .Any(step => Comparers.Contains(step.Member?.Name));
+
+    private static bool HasHashCollection(Type? type, HashSet<Type> seen) => type is not null && seen.Add(type)
+        && (IsByHash(type) || type.GenericTypeArguments.Concat(FieldContents.FieldsOf(type).Select(field => field.FieldType))
+            .Append(type.GetElementType()).Any(part => HasHashCollection(part, seen)));
 
     private static bool IsByHash(Type? type) => type is { IsGenericType: true, GenericTypeArguments: [var key, ..] }
         && Collections.Contains(type.GetGenericTypeDefinition()) && HasText(key, []);
@@ -52,12 +67,12 @@ internal sealed class HashOrder(FieldUses uses)
         && (name.Contains("Sorted", StringComparison.Ordinal) || name.Split('`')[0]
             is "ImmutableHashSet" or "ImmutableDictionary" or "IImmutableSet" or "IImmutableDictionary");
 
-    private static bool IsOrdered(Type? type) => type is not null && (type.IsArray || type == typeof(StringBuilder)
-        || (type.DeclaringType ?? type).Name.Split('`')[0] is "List" or "IList" or "ICollection" or "LinkedList" or "Queue" or "Stack"
-            or "ConcurrentQueue" or "ImmutableList" or "IImmutableList" or "ImmutableArray" or "ImmutableQueue" or "ImmutableStack");
-
     private static IEnumerable<Instruction> LoadsOf(Instruction local) =>
         Instruction.AllOf(local.Method).Where(load => load.Is("ldloc") && load.Number == local.Number);
+
+    /// <summary>The code behind an interface or a delegate is checked by itself, if its parameter has the collection's own type.</summary>
+    private static bool IsUnknownCode(MethodBase callee) => !callee.IsConstructor
+        && ((callee.IsAbstract && ApplicationCode.Owns(callee.DeclaringType)) || callee.DeclaringType!.IsSubclassOf(typeof(Delegate)));
 
     /// <summary>Recognises <c>First(item => item == wanted)</c>, which only one item can satisfy.</summary>
     private static bool LooksUpOneItem(Instruction call, MethodBase callee) =>
@@ -66,6 +81,18 @@ internal sealed class HashOrder(FieldUses uses)
         && Instruction.AllOf(predicate) is var body && !body.Any(step => step.Is("ceq"))
         && body.Select(step => step.Member).OfType<MethodBase>().Select(used => used.Name).ToList()
             is ["op_Equality"] or ["get_Key", "op_Equality"];
+
+    /// <summary>Whether each item has its own key, as in <c>OrderBy(name => name)</c> or <c>OrderBy(pair => pair.Key)</c>.</summary>
+    private static bool SortsByUniqueKey(Instruction call)
+    {
+        if (Instruction.AllOf(call.Method)[..call.Index].LastOrDefault(step => step.Is("ldftn"))?.Member is not MethodBase key)
+        {
+            return false;
+        }
+
+        return Instruction.AllOf(key).Where(step => !step.Is("nop", "ldarg", "ret"))
+            .All(step => step.Member?.Name is "get_Key" or "get_Id" or nameof(ToString) || step.Is("constrained"));
+    }
 
     /// <param name="source">Pushes the value.</param>
     /// <param name="isOriginal">Whether the value is the hash collection itself, which may be stored or sent anywhere.</param>
@@ -91,6 +118,8 @@ internal sealed class HashOrder(FieldUses uses)
             { Member: MethodBase callee } when ApplicationCode.Owns(callee.DeclaringType) && !callee.IsAbstract =>
                 (!isOriginal && callee.IsConstructor) || FollowAll(Instruction.AllOf(callee)
                     .Where(load => load.Is("ldarg") && load.Number == place + (step.Is("newobj") ? 1 : 0))),
+            { Member: MethodBase callee } when IsUnknownCode(callee) && place > 0 =>
+                !IsByHash(callee.GetParameters()[place - 1].ParameterType),
             { Member: MethodBase callee } => FollowCall(step, callee, place == 0, isOriginal, seen)
                 ?? (!isOriginal || callee.GetParameters().Any(parameter => parameter.ParameterType.Name == "IEnumerable`1")),
             _ => !isOriginal,
@@ -99,9 +128,11 @@ internal sealed class HashOrder(FieldUses uses)
         bool FollowAll(IEnumerable<Instruction> loads) => loads.Any(load => Follow(load, isOriginal, seen));
     }
 
-    /// <summary>A list that is sorted in place has lost the order.</summary>
+    /// <summary>A list that is sorted in place has lost the order, unless a function compares its items and may find two equal.</summary>
     private bool FollowVariable(IEnumerable<Instruction> loads, bool isOriginal, HashSet<(Instruction, int)> seen) =>
-        !loads.Any(load => load.Consumer()?.Step.Member?.Name == "Sort") && loads.Any(load => Follow(load, isOriginal, seen));
+        !loads.Any(load => load.Consumer()?.Step.Member is MethodBase { Name: "Sort" } sort
+            && !sort.GetParameters().Any(parameter => parameter.Name == "comparison"))
+        && loads.Any(load => Follow(load, isOriginal, seen));
 
     /// <returns>Null for a library's method that this does not know.</returns>
     private bool? FollowCall(Instruction call, MethodBase callee, bool isFirst, bool isOriginal, HashSet<(Instruction, int)> seen)
@@ -113,6 +144,7 @@ internal sealed class HashOrder(FieldUses uses)
             "GetEnumerator" => LoopNeedsOrder(call, seen),
             "get_Keys" or "get_Values" => Follow(call, isOriginal: false, seen),
             "Join" or "Concat" when callee.DeclaringType == typeof(string) => !uses.IsOnlyLogged(call),
+            _ when SortByKey.Contains(callee.Name) => !SortsByUniqueKey(call) && Follow(call, isOriginal: false, seen),
             "Add" or "SetItem" when !isFirst => !isOriginal,
             _ when ForgetsOrder(callee.DeclaringType!) || IgnoreOrder.Contains(callee.Name) || LooksUpOneItem(call, callee) => false,
             _ when isOriginal && callee.IsConstructor && !FieldContents.IsContainer(callee.DeclaringType!) => false,
@@ -120,41 +152,4 @@ internal sealed class HashOrder(FieldUses uses)
             _ => null,
         };
     }
-
-    /// <summary>Whether the <c>foreach</c> that begins here leaves early, fills an ordered collection, or remembers one item.</summary>
-    private bool LoopNeedsOrder(Instruction start, HashSet<(Instruction, int)> seen)
-    {
-        var all = Instruction.AllOf(start.Method);
-        var current = all[start.Index..].FirstOrDefault(step => step.Member?.Name == "get_Current");
-        var repeat = all[start.Index..].FirstOrDefault(step => step.IsJump && all[step.Index - 1].Member?.Name == "MoveNext"
-            && step.Number > start.Offset && step.Number < current?.Offset);
-        if (repeat is null)
-        {
-            return true; // The code moves the enumerator itself.
-        }
-
-        var body = all[current!.Index..repeat.Index];
-        var helpers = body.Select(step => step.Member).OfType<MethodInfo>().Where(callee => ApplicationCode.Owns(callee.DeclaringType));
-        return body.Any(step => Leaves(step) || Remembers(step) || (Appends(step) && IsListUsedInOrder(step)))
-            || helpers.SelectMany(Instruction.AllOf).Any(step => !step.Is("ldloc") && Appends(step));
-
-        // An await leaves the method too, but comes back.
-        bool Leaves(Instruction step) => step.IsJump && (step.Number > repeat.Offset || step.Number < start.Offset)
-            && all[..step.Index].Last(before => !before.Is("nop")).Member?.Name is not ("AwaitUnsafeOnCompleted" or "AwaitOnCompleted");
-
-        bool Remembers(Instruction store) => store.Is("stloc")
-            ? LoadsOf(store).Any(load => load.Index > repeat.Index && IsItem(load.LoadedType))
-            : store.Is("stfld") && store.Member is FieldInfo field && field.DeclaringType == start.Method.DeclaringType
-                && !field.Name.Contains(">5__", StringComparison.Ordinal) && IsItem(field.FieldType);
-
-        bool IsItem(Type? type) => type is { IsPrimitive: false } && (type == typeof(string) || type == current.LoadedType);
-
-        bool IsListUsedInOrder(Instruction load) => !load.Is("ldloc") || !IsOrdered(load.LoadedType)
-            || FollowVariable(LoadsOf(load).Where(later => later.Index > repeat.Index), isOriginal: false, seen);
-    }
-
-    /// <summary>The compiler fills the list of <c>[.. items]</c> through a span.</summary>
-    private static bool Appends(Instruction load) => load.Consumer() is (var step, true) && (IsOrdered(load.LoadedType)
-        ? step.Is("stelem") || Appenders.Contains(step.Member?.Name)
-        : load.LoadedType?.Name == typeof(Span<>).Name && step.Member?.Name == "get_Item");
 }

@@ -30,6 +30,7 @@ internal static class ProcessCalls
         _ when IsRandomizedHash(step) => "uses a hash code that differs in every process",
         _ when order.Matters(step) => "depends on the order of an immutable hash collection, which differs in every process",
         _ when UsesStateOfLibrary(step) => $"uses {step.Member!.DeclaringType!.Name}, of which every process has its own",
+        _ when OpensDatabaseInMemory(step) => "opens a database in memory, of which every process has its own",
         _ => null,
     };
 
@@ -76,10 +77,17 @@ internal static class ProcessCalls
         return !isOfThis && !isStable;
     }
 
+    /// <summary>Entity Framework's, or a shared one of SQLite.</summary>
+    private static bool OpensDatabaseInMemory(Instruction step) => step.Member?.Name == "UseInMemoryDatabase"
+        || (step.Code == OpCodes.Ldstr && step.Method.Module.ResolveString(step.Number) is var text
+            && text.Contains("memory", StringComparison.OrdinalIgnoreCase)
+            && text.Contains("cache=shared", StringComparison.OrdinalIgnoreCase));
+
     /// <summary>Such as <c>MemoryCache.Default</c>, or the data of <see cref="AppContext"/>.</summary>
     private static bool UsesStateOfLibrary(Instruction step) => step.Member switch
     {
         MethodInfo { Name: "SetData", DeclaringType: var type } => type == typeof(AppContext) || type == typeof(AppDomain),
+        MethodInfo { Name: nameof(Environment.SetEnvironmentVariable) } => true,
         MethodInfo { IsStatic: true, IsSpecialName: true } or FieldInfo { IsStatic: true } =>
             !ApplicationCode.Owns(step.Member.DeclaringType) && step.LoadedType?.Name.EndsWith("Cache", StringComparison.Ordinal) == true,
         _ => false,

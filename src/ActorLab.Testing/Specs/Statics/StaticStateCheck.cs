@@ -18,26 +18,31 @@ internal sealed class StaticStateCheck(SpecOptions options)
     private readonly ApplicationCode _code = new();
     private readonly List<Start> _starts = [];
     private readonly HashSet<Type> _actors = [];
+    private readonly HashSet<MethodBase> _reflected = [];
     private readonly Dictionary<FieldInfo, FieldContents> _firstContents = [];
+    private bool _hasStarted;
 
-    /// <summary>Notes which actors run in a new actor system.</summary>
-    public void Watch(NodeId node, ActorSystem system)
+    /// <summary>Notes which actors, services and plug-ins run in a new actor system.</summary>
+    public void Watch(NodeId node, ActorSystem system, IEnumerable<Type> services)
     {
         var start = new Start(this, node);
         lock (_gate)
         {
             _starts.Add(start);
+            _reflected.UnionWith(services.SelectMany(ApplicationCode.EntriesOfService));
+            _reflected.UnionWith(ReflectedCode.PlugInsIn(system.Settings.Config).SelectMany(ApplicationCode.EntriesOf));
         }
 
         system.EventStream.Subscribe(start, typeof(ActorStarted));
     }
 
-    /// <summary>Notes the contents of the fields that the start-up code uses. Settings that it has put there are no change.</summary>
+    /// <summary>Notes the contents of the fields that the start-up code uses. What it has put there for all nodes is no change.</summary>
     public void NoteStartUp()
     {
         lock (_gate)
         {
-            NoteContents(StartUpCode());
+            _hasStarted = true;
+            NoteContents();
         }
     }
 
@@ -60,7 +65,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
             foreach (var (field, first) in _firstContents.Where(pair => !IsHarmless(pair.Key)).OrderBy(pair => NameOf(pair.Key)))
             {
                 var users = _starts.Where(start => codeOf[start].Any(uses.MethodsWith(field).Contains)).ToList();
-                if (users.Count > 1 && (uses.HoldsPassingState(field) || FieldContents.Of(field).HasStateSince(first, uses)))
+                if (users.Count > 1 && HasHeldState(field, first, uses))
                 {
                     throw Failure(field, users.Select(start => start.Node).ToSet());
                 }
@@ -73,6 +78,12 @@ internal sealed class StaticStateCheck(SpecOptions options)
                 RequireNothingStoredAtStop(start);
             }
         }
+    }
+
+    private static bool HasHeldState(FieldInfo field, FieldContents first, FieldUses uses)
+    {
+        var last = FieldContents.Of(field);
+        return uses.HoldsPassingState(field) || last.HasPassingState(uses) || last.HasStateSince(first, uses);
     }
 
     private void RequireNothingOfProcess(IEnumerable<MethodBase> codeOfSeveralStarts, HashOrder order)
@@ -138,7 +149,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
 
     private HashSet<MethodBase> StartUpCode() =>
         _code.ReachedFrom(new Delegate?[] { options.Actors, options.ConfigureAkka, options.ConfigureHost }
-            .SelectMany(code => code?.GetInvocationList() ?? []).Select(code => code.Method));
+            .SelectMany(code => code?.GetInvocationList() ?? []).Select(code => code.Method).Concat(_reflected));
 
     private void NoteActor(Start start, Type actor)
     {
@@ -147,18 +158,23 @@ internal sealed class StaticStateCheck(SpecOptions options)
             start.Actors.Add(actor);
             if (_actors.Add(actor))
             {
-                NoteContents(_code.ReachedFrom(_actors));
+                NoteContents();
             }
         }
     }
 
     /// <summary>Reading a field runs its type's static constructor, so only fields that may hold state are read.</summary>
-    private void NoteContents(HashSet<MethodBase> code)
+    private void NoteContents()
     {
-        var uses = new FieldUses([.. code.Union(_code.ReachedFrom(_actors))]);
+        var startUp = StartUpCode();
+        var atStartUp = new FieldUses([.. startUp]);
+        var ofActors = _code.ReachedFrom(_actors);
+        var uses = new FieldUses([.. _hasStarted ? startUp.Union(ofActors) : ofActors]);
         foreach (var field in uses.SuspectStatics().Where(field => !_firstContents.ContainsKey(field) && !IsHarmless(field)))
         {
-            _firstContents[field] = uses.CountsFromZero(field) ? FieldContents.Empty : FieldContents.Of(field);
+            _firstContents[field] = uses.CountsFromZero(field) || atStartUp.IsChangedForOneNode(field)
+                ? FieldContents.Empty
+                : FieldContents.Of(field);
         }
     }
 

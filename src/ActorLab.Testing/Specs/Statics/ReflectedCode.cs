@@ -1,0 +1,71 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using Akka.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorLab.Testing;
+
+/// <summary>Finds the application's code that may run although no instruction names it.</summary>
+internal static partial class ReflectedCode
+{
+    /// <summary>The classes of a node's services. A scan of an assembly, such as MediatR's, registers them without naming them.</summary>
+    public static IEnumerable<Type> ServicesIn(IEnumerable<ServiceDescriptor> services) =>
+        services.Select(service => service.IsKeyedService ? service.KeyedImplementationType : service.ImplementationType).OfType<Type>();
+
+    /// <summary>The classes that Akka makes from its settings, such as serializers and event adapters.</summary>
+    public static IEnumerable<Type> PlugInsIn(Config settings)
+    {
+        var projects = ApplicationCode.LoadedProjects().ToLookup(assembly => assembly.GetName().Name);
+        return TypeName().Matches(settings.ToString(includeFallback: true))
+            .SelectMany(name => projects[name.Groups["assembly"].Value].Select(assembly => assembly.GetType(name.Groups["type"].Value)))
+            .OfType<Type>();
+    }
+
+    /// <summary>
+    /// A project that makes objects by reflection may make any class whose interface it calls. One that calls by reflection, or through
+    /// <c>dynamic</c>, may call any method of the classes that it uses.
+    /// </summary>
+    public static IEnumerable<MethodBase> CalledBy(IReadOnlyCollection<MethodBase> code)
+    {
+        var own = code.Where(method => ApplicationCode.IsInProject(method.DeclaringType)).ToList();
+        var callees = own.SelectMany(Instruction.AllOf).Select(step => step.Member).OfType<MethodBase>().ToHashSet();
+        List<MethodBase> found = [];
+        if (callees.Any(MakesObjects))
+        {
+            var interfaces = own.Where(method => method.IsAbstract).Select(method => method.DeclaringType!).ToHashSet();
+            found.AddRange(ApplicationCode.LoadedProjects().SelectMany(TypesIn)
+                .Where(type => interfaces.Any(type.IsAssignableTo)).SelectMany(ApplicationCode.EntriesOf));
+        }
+
+        if (callees.Any(CallsMethods))
+        {
+            found.AddRange(own.Select(method => method.DeclaringType!).Distinct()
+                .Where(type => !ApplicationCode.IsTest(type) && !type.IsDefined(typeof(CompilerGeneratedAttribute)))
+                .SelectMany(type => type.GetMethods(ApplicationCode.DeclaredInstance | BindingFlags.Static)));
+        }
+
+        return found;
+    }
+
+    private static bool MakesObjects(MethodBase callee) => callee.DeclaringType == typeof(ConstructorInfo)
+        || (callee is { Name: "CreateInstance", IsGenericMethod: false } && callee.DeclaringType != typeof(Array));
+
+    private static bool CallsMethods(MethodBase callee) => callee.Name is "InvokeMember" or "CreateDelegate"
+        || (callee.Name == nameof(MethodBase.Invoke) && callee.DeclaringType == typeof(MethodBase));
+
+    private static IEnumerable<Type> TypesIn(Assembly assembly)
+    {
+        try
+        {
+            return assembly.GetTypes();
+        }
+        catch (ReflectionTypeLoadException error)
+        {
+            return error.Types.OfType<Type>(); // The others need a missing library, and cannot run.
+        }
+    }
+
+    [GeneratedRegex(@"""(?<type>[\w.+]+), *(?<assembly>[\w.]+)")]
+    private static partial Regex TypeName();
+}
