@@ -19,6 +19,8 @@ internal static class HashOrderPrograms
 
     public sealed record Greeting(string Name);
 
+    public sealed record Nomination(string Name);
+
     public interface IPicker
     {
         string Pick(object candidates);
@@ -40,7 +42,21 @@ internal static class HashOrderPrograms
         private readonly Queue<string> _waiting = [];
         private int _next;
 
-        public Wrong() => Receive<Admission>(admission => _waiting.Enqueue(admission.Name));
+        public Wrong()
+        {
+            Receive<Admission>(admission => _waiting.Enqueue(admission.Name));
+            Receive<Nomination>(nomination => { Leader = nomination.Name; });
+        }
+
+        private string Leader { get; set; } = "";
+
+        public virtual void SendsToRegister()
+        {
+            foreach (var name in Names)
+            {
+                Self.Tell(new Nomination(name));
+            }
+        }
 
         public virtual object BreaksTie() => Votes.OrderByDescending(vote => vote.Value).First();
 
@@ -197,6 +213,20 @@ internal static class HashOrderPrograms
         }
 
         public virtual object BreaksTieByName() => Votes.OrderByDescending(vote => vote.Value).ThenBy(vote => vote.Key).First();
+
+        public virtual object BreaksTieByNameOfRecord(ImmutableHashSet<Greeting> all) =>
+            all.OrderBy(greeting => greeting.Name.Length).ThenBy(greeting => greeting.Name).First();
+
+        public virtual object SumsByXor()
+        {
+            var sum = 0;
+            foreach (var name in Names)
+            {
+                sum ^= Akka.Util.MurmurHash.StringHash(name);
+            }
+
+            return sum;
+        }
 
         public virtual void SendsJson() => Sender.Tell(System.Text.Json.JsonSerializer.Serialize(Votes));
 

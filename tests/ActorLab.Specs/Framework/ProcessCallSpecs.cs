@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Security.Cryptography;
 using Akka.Actor;
 using Akka.Event;
 using Akka.Util;
+using Microsoft.Data.Sqlite;
 using static ActorLab.Specs.Framework.StaticPrograms;
 
 namespace ActorLab.Specs.Framework;
@@ -26,6 +28,8 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
     [InlineData(typeof(KeptInAppContext), "KeptInAppContext.Answer uses AppContext")]
     [InlineData(typeof(KeptInEnvironment), "KeptInEnvironment.Answer uses Environment")]
     [InlineData(typeof(KeptInSqlite), "KeptInSqlite.Answer opens a database in memory")]
+    [InlineData(typeof(KeptInSqliteByBuilder), "KeptInSqliteByBuilder.Answer opens a database in memory")]
+    [InlineData(typeof(Signs), "Signs.Answer uses a static value that every process draws at random")]
     public async Task What_only_one_process_has_in_common_leaves_the_spec_undecided(Type actor, string reason)
     {
         await using var spec = await LabSpec.Start(output, With(actor));
@@ -147,9 +151,22 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
     {
         protected override object Answer(string name)
         {
-            using var database = new Microsoft.Data.Sqlite.SqliteConnection("Data Source=guests;Mode=Memory;Cache=Shared");
+            using var database = new SqliteConnection("Data Source=guests;Mode=Memory;Cache=Shared");
             return database.DataSource;
         }
+    }
+
+    private sealed class KeptInSqliteByBuilder : Answering
+    {
+        protected override object Answer(string name) =>
+            $"{new SqliteConnectionStringBuilder { DataSource = name, Mode = SqliteOpenMode.Memory, Cache = SqliteCacheMode.Shared }}";
+    }
+
+    private sealed class Signs : Answering
+    {
+        private static readonly byte[] Key = RandomNumberGenerator.GetBytes(32);
+
+        protected override object Answer(string name) => HMACSHA256.HashData(Key, "order 1"u8);
     }
 
     private abstract class Counting : Answering

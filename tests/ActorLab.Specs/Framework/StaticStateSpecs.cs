@@ -52,6 +52,7 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
     [InlineData(typeof(CallsByReflection), "CallsByReflection._last")]
     [InlineData(typeof(CallsDynamically), "CallsDynamically._last")]
     [InlineData(typeof(UsesTurnstile), "UsesTurnstile.Gate")]
+    [InlineData(typeof(SetsByReflection), "SetsByReflection.Current")]
     public async Task State_in_a_static_field_leaves_the_spec_undecided(Type actor, string field)
     {
         await using var spec = await LabSpec.Start(output, With(actor));
@@ -80,6 +81,7 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
     [InlineData(typeof(Pool))]
     [InlineData(typeof(Labels))]
     [InlineData(typeof(UsesCachesOfPackages))]
+    [InlineData(typeof(CachesMethods))]
     public async Task A_field_that_changes_no_result_passes(Type actor)
     {
         await using var spec = await LabSpec.Start(output, With(actor));
@@ -249,6 +251,29 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
         public static int Apply(string name) => _last += name.Length;
 
         protected override object Answer(string name) => Apply((dynamic)name);
+    }
+
+    private sealed class Preferences
+    {
+        public string Mode { get; set; } = "";
+    }
+
+    private sealed class SetsByReflection : Answering
+    {
+        private static readonly Preferences Current = new();
+
+        protected override object Answer(string name)
+        {
+            typeof(Preferences).GetProperty(nameof(Preferences.Mode))!.SetValue(Current, name);
+            return Current.Mode;
+        }
+    }
+
+    private sealed class CachesMethods : Answering
+    {
+        private static readonly ConcurrentDictionary<Type, List<System.Reflection.MethodInfo>> ByType = [];
+
+        protected override object Answer(string name) => ByType.GetOrAdd(name.GetType(), type => [.. type.GetMethods()]).Count;
     }
 
     private sealed class Turnstile

@@ -96,8 +96,10 @@ internal sealed partial class FieldUses
             && calls.All(step => step == call || step.Member!.Name is "TryGetValue" or "ContainsKey" or "get_Item")
             && !body.Any(IsChance);
 
-        static bool IsFixed(Type type) => (!FieldContents.IsContainer(type) || type.IsArray || IsReadOnly(type))
+        static bool IsFixed(Type type) => (!FieldContents.IsContainer(type) || type.IsArray || IsReadOnly(type) || ListsMembers(type))
             && type != typeof(SemaphoreSlim) && type != typeof(Lock) && type != typeof(StringBuilder);
+
+        static bool ListsMembers(Type type) => type.GenericTypeArguments is [.., var item] && item.IsAssignableTo(typeof(MemberInfo));
 
         // A method that only asks whether the key is there finds duplicates, and caches nothing.
         bool UsesWhatItFinds(Instruction lookUp) => lookUp.Member!.Name == "ContainsKey"

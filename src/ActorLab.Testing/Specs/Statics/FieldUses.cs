@@ -102,6 +102,10 @@ internal sealed partial class FieldUses(MethodBase[] methods)
     private bool IsSetAndReset(FieldInfo field) =>
         field.FieldType.IsPrimitive && HoldsState(field) && _uses[field].Count(step => IsStore(step) || step.Is("ldsflda")) > 1;
 
+    /// <summary>A project that sets fields or properties by reflection may set any of its own that is not read-only.</summary>
+    private bool IsSetByReflection(FieldInfo field) => !field.IsInitOnly && ApplicationCode.IsInProject(field.DeclaringType)
+        && ReflectedCode.Setters.SelectMany(setter => _uses[setter]).Any(call => ApplicationCode.IsInProject(call.Method.DeclaringType));
+
     private Use UseOf(FieldInfo field)
     {
         if (_uses[field].All(UsesBufferPool))
@@ -109,7 +113,7 @@ internal sealed partial class FieldUses(MethodBase[] methods)
             return Use.None;
         }
 
-        var all = Use.None;
+        var all = IsSetByReflection(field) ? Use.Changes : Use.None;
         foreach (var step in _uses[field])
         {
             if (!field.IsStatic && step.Method.IsConstructor && step.Method.DeclaringType == field.DeclaringType)

@@ -16,7 +16,7 @@ internal sealed partial class HashOrder
 
     /// <summary>
     /// Whether the <c>foreach</c> that begins here leaves early, fills an ordered collection, remembers one item, numbers its items, or
-    /// sends them to an actor that queues them.
+    /// sends them to an actor that keeps them in their order.
     /// </summary>
     private bool LoopNeedsOrder(Instruction start, HashSet<(Instruction, int)> seen)
     {
@@ -32,7 +32,7 @@ internal sealed partial class HashOrder
         var body = all[current!.Index..repeat.Index];
         var helpers = body.Select(step => step.Member).OfType<MethodInfo>().Where(callee => ApplicationCode.Owns(callee.DeclaringType));
         return body.Any(step => Leaves(step) || Remembers(step) || NumbersItems(step, body) || (Appends(step) && IsListUsedInOrder(step)))
-            || SendsToQueue(body, current.LoadedType)
+            || SendsInOrder(body, current.LoadedType)
             || helpers.SelectMany(Instruction.AllOf).Any(step => !step.Is("ldloc") && Appends(step));
 
         // An await leaves the method too, but comes back.
@@ -73,7 +73,7 @@ internal sealed partial class HashOrder
     {
         { } step when step.Is("st") && IsSameVariable(step, store) => true,
         { } step when step.Is("stelem") || step.Member?.DeclaringType?.Name == typeof(Span<>).Name => true, // see Appends
-        { } step when step.Is("add", "sub", "conv", "or", "and") || step.Member?.DeclaringType == typeof(Math) =>
+        { } step when step.Is("add", "sub", "conv", "or", "xor", "and") || step.Member?.DeclaringType == typeof(Math) =>
             OnlyAccumulates(step, store),
 
         // Code that is not optimised passes the old value of "count++" through a variable.
@@ -82,8 +82,8 @@ internal sealed partial class HashOrder
         _ => false,
     };
 
-    /// <summary>Whether the loop sends one actor messages whose handler adds to a list of that actor.</summary>
-    private bool SendsToQueue(Instruction[] body, Type? item)
+    /// <summary>Whether the loop sends one actor messages whose handler adds to a list, or keeps the last of them.</summary>
+    private bool SendsInOrder(Instruction[] body, Type? item)
     {
         if (!body.Any(step => step.Member?.Name is "Tell" or "Forward") || body.Any(ChoosesRecipient))
         {
@@ -92,7 +92,11 @@ internal sealed partial class HashOrder
 
         var messages = body.Where(step => step.Code == OpCodes.Newobj).Select(step => step.Member?.DeclaringType)
             .Where(ApplicationCode.Owns).DefaultIfEmpty(item).ToHashSet();
-        return uses.Methods.Any(method => Handles(method, messages) && Instruction.AllOf(method).Any(s => s.Is("ldfld") && Appends(s)));
+        return uses.Methods.Where(method => Handles(method, messages)).SelectMany(Instruction.AllOf)
+            .Any(step => (step.Is("ldfld") && Appends(step)) || IsKept(step));
+
+        bool IsKept(Instruction load) => (messages.Contains(load.LoadedType) || messages.Contains(load.Member?.DeclaringType))
+            && load.Consumer() is (var store, false) && store.Is("stfld") && store.Member!.DeclaringType!.IsAssignableTo(typeof(ActorBase));
 
         static bool ChoosesRecipient(Instruction step) => step.Member is MethodInfo callee
             && callee.Name is not ("get_Sender" or "get_Self" or "get_Parent")

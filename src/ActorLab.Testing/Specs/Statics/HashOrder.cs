@@ -90,8 +90,9 @@ internal sealed partial class HashOrder(FieldUses uses)
             return false;
         }
 
-        return Instruction.AllOf(key).Where(step => !step.Is("nop", "ldarg", "ret"))
-            .All(step => step.Member?.Name is "get_Key" or "get_Id" or nameof(ToString) || step.Is("constrained"));
+        var breaksTies = call.Member!.Name.StartsWith("ThenBy", StringComparison.Ordinal);
+        return Instruction.AllOf(key).Where(step => !step.Is("nop", "ldarg", "ret", "constrained"))
+            .All(step => step.Member?.Name is "get_Key" or "get_Id" or nameof(ToString) || (breaksTies && step.Member?.Name == "get_Name"));
     }
 
     /// <param name="source">Pushes the value.</param>

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
 using Akka.Actor;
 
 namespace ActorLab.Testing;
@@ -25,10 +26,11 @@ internal static class ProcessCalls
     ];
 
     /// <summary>Says what the instruction takes from the process, which real nodes would not have in common; null if nothing.</summary>
-    public static string? SharedBy(Instruction step, HashOrder order) => step switch
+    public static string? SharedBy(Instruction step, FieldUses uses) => step switch
     {
         _ when IsRandomizedHash(step) => "uses a hash code that differs in every process",
-        _ when order.Matters(step) => "depends on the order of an immutable hash collection, which differs in every process",
+        _ when new HashOrder(uses).Matters(step) => "depends on the order of an immutable hash collection, which differs in every process",
+        _ when IsDrawnOnce(step) && !uses.IsOnlyLogged(step) => "uses a static value that every process draws at random",
         _ when UsesStateOfLibrary(step) => $"uses {step.Member!.DeclaringType!.Name}, of which every process has its own",
         _ when OpensDatabaseInMemory(step) => "opens a database in memory, of which every process has its own",
         _ => null,
@@ -77,8 +79,28 @@ internal static class ProcessCalls
         return !isOfThis && !isStable;
     }
 
+    /// <summary>Recognises a load of <c>static readonly Guid Id = Guid.NewGuid()</c>, or of a key that is made in that way.</summary>
+    private static bool IsDrawnOnce(Instruction load)
+    {
+        if (!load.Is("ldsfld") || load.Member is not FieldInfo { DeclaringType.TypeInitializer: { } initializer } field
+            || !ApplicationCode.IsInProject(field.DeclaringType) || ApplicationCode.IsTest(field.DeclaringType!))
+        {
+            return false;
+        }
+
+        var body = Instruction.AllOf(initializer);
+        var store = Array.FindIndex(body, step => step.Is("stsfld") && step.Member == field);
+        return body.Take(store).Reverse().TakeWhile(step => !step.Is("stsfld")).Any(step =>
+            step.Member is MethodInfo { DeclaringType: var type } callee
+            && (type == typeof(RandomNumberGenerator) ? callee.Name != "Create"
+                : type == typeof(Random) ? !callee.IsStatic
+                : callee.Name is nameof(Guid.NewGuid) or nameof(Guid.CreateVersion7)));
+    }
+
     /// <summary>Entity Framework's, or a shared one of SQLite.</summary>
     private static bool OpensDatabaseInMemory(Instruction step) => step.Member?.Name == "UseInMemoryDatabase"
+        || (step.Member is { Name: "set_Mode", DeclaringType.Name: "SqliteConnectionStringBuilder" }
+            && Instruction.AllOf(step.Method)[step.Index - 1].Number == (int)Microsoft.Data.Sqlite.SqliteOpenMode.Memory)
         || (step.Code == OpCodes.Ldstr && step.Method.Module.ResolveString(step.Number) is var text
             && text.Contains("memory", StringComparison.OrdinalIgnoreCase)
             && text.Contains("cache=shared", StringComparison.OrdinalIgnoreCase));

@@ -9,6 +9,9 @@ namespace ActorLab.Testing;
 /// <summary>Finds the application's code that may run although no instruction names it.</summary>
 internal static partial class ReflectedCode
 {
+    public static MethodInfo[] Setters { get; } =
+        [.. typeof(PropertyInfo).GetMethods().Concat(typeof(FieldInfo).GetMethods()).Where(method => method.Name == "SetValue")];
+
     /// <summary>The classes of a node's services. A scan of an assembly, such as MediatR's, registers them without naming them.</summary>
     public static IEnumerable<Type> ServicesIn(IEnumerable<ServiceDescriptor> services) =>
         services.Select(service => service.IsKeyedService ? service.KeyedImplementationType : service.ImplementationType).OfType<Type>();

@@ -72,7 +72,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
             }
 
             RequireNothingOfProcess(codeOf.Values.SelectMany(code => code).CountBy(method => method)
-                .Where(starts => starts.Value > 1).Select(starts => starts.Key), new HashOrder(uses));
+                .Where(starts => starts.Value > 1).Select(starts => starts.Key), uses);
             foreach (var start in _starts.Where(start => start.HasCrashed))
             {
                 RequireNothingStoredAtStop(start);
@@ -86,11 +86,11 @@ internal sealed class StaticStateCheck(SpecOptions options)
         return uses.HoldsPassingState(field) || last.HasPassingState(uses) || last.HasStateSince(first, uses);
     }
 
-    private void RequireNothingOfProcess(IEnumerable<MethodBase> codeOfSeveralStarts, HashOrder order)
+    private void RequireNothingOfProcess(IEnumerable<MethodBase> codeOfSeveralStarts, FieldUses uses)
     {
         foreach (var method in codeOfSeveralStarts.Where(method => !IsHarmless(method)).OrderBy(NameOf))
         {
-            var reasons = Instruction.AllOf(method).Select(step => ProcessCalls.SharedBy(step, order));
+            var reasons = Instruction.AllOf(method).Select(step => ProcessCalls.SharedBy(step, uses));
             if (reasons.OfType<string>().FirstOrDefault() is { } reason)
             {
                 throw new SpecFailure(
