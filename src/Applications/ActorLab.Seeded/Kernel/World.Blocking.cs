@@ -140,6 +140,11 @@ public sealed partial class World
         self.Owner = waiter.Owner;
         var ofPool = self.IsOfPool && millis != 0 ? 1 : 0;
         waiter.Owner.BlockedInPool += ofPool;
+        if (ofPool > 0)
+        {
+            StarvationCheck.AfterBlocking(this, waiter.Owner);
+        }
+
         if (Next() is { } work && work != waiter)
         {
             PassOn(work);
