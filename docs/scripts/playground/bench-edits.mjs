@@ -90,10 +90,8 @@ async function editBank(site, name) {
 
 async function editNewProgram() {
   const page = await newPage();
-  await measure("#new, from its address to its first answer", async () => {
-    await page.goto(`${address}#new`, { waitUntil: "commit" });
-    await shows(page, "program-console", "The total is 1.");
-  });
+  await page.goto(`${address}#new`);
+  await shows(page, "program-console", "The total is 1.");
   for (let edit = 0; edit < LATER_EDITS; edit++) {
     await addAfter(page, "_total += add.Amount;", `Console.WriteLine("Edit ${edit} has a message.");`);
     await measure("#new, from Run to its first message", async () => {

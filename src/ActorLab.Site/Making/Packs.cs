@@ -117,7 +117,7 @@ internal sealed class Packs(Inputs inputs, StaticSite site, bool isPublished)
         "lean" => Trimmed(files, Untrimmed, keepsEngine: true),
         "akka" => Trimmed(files, AkkaPack.Untrimmed, keepsEngine: false),
         "runtime" => Compress(files, CompressionLevel.SmallestSize),
-        _ => Compress(files, CompressionLevel.Optimal),
+        _ => Compress([.. files.Select(MetadataColumns.Transpose)], CompressionLevel.Optimal),
     };
 
     private byte[] Trimmed(List<SiteFile> files, string[] roots, bool keepsEngine) =>
