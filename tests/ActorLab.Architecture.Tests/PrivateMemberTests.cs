@@ -16,9 +16,6 @@ public sealed partial class PrivateMemberTests
         // The agent's table of the fields of .NET's timers, which it does without where they are missing.
         "ProgramTimers",
 
-        // The factory of a ThreadLocal in the tab. ParityTests fails if that field is gone.
-        "ThreadBound",
-
         // Protected members, which are part of a public API.
         "StoreClasses", "FaultyJournals", "FieldsShape", "ImmutableOrderHooks",
 

@@ -34,6 +34,7 @@ internal sealed class ProgramRun : IApplicationRun
     private readonly OrderedDictionary<string, TestRun> _tests = [];
 
     private RunFinding? _crash;
+    private RunFinding? _deadlock;
     private bool _hasJoined;
 
     public ProgramRun(LiveCluster cluster, LoadedProgram program)
@@ -42,6 +43,7 @@ internal sealed class ProgramRun : IApplicationRun
         _program = program;
         Log = cluster.Log = new OwnLog(program.Assemblies);
         cluster.Loop.Warn = text => Log.Add(NodeProcess.Current.Name, "warn", text);
+        cluster.Loop.Deadlocked = NoteDeadlock;
         _awaits = new LongAwaits(Log);
         _settings = new SystemSettings(cluster, program);
         NodeFolder.EraseAll();
@@ -146,7 +148,11 @@ internal sealed class ProgramRun : IApplicationRun
     public AkkaFrame Look(AkkaFrame frame, List<RunningNode> living)
     {
         string[] reading = [.. _processes.Values.Where(process => process.IsReading).Select(process => process.Name)];
-        _awaits.Look(_cluster.Messages.State, reading);
+        if (_deadlock is null)
+        {
+            _awaits.Look(_cluster.Messages.State, reading);
+        }
+
         var canJoin = Joiners().Count > 0;
         _hasJoined |= canJoin && _cluster.Nodes.Any(IsMember);
         return frame with
@@ -192,7 +198,7 @@ internal sealed class ProgramRun : IApplicationRun
         }
 
         var ofNodes = _cluster.Judges.JudgeCluster(now).Where(finding => finding.Name != SingleInstanceJudge.Name);
-        var failures = ofNodes.Append(_crash).OfType<RunFinding>().Where(finding => finding.Verdict == VerdictKind.Violated).ToList();
+        var failures = ofNodes.Append(_crash).Append(_deadlock).OfType<RunFinding>().Where(finding => finding.IsBroken).ToList();
         var claims = _cluster.Judges.JudgeClaims(_program.Manifest?.Demands.Claims ?? []);
         List<RunFinding> verdicts = [.. failures.Concat(claims).Select(finding => finding with { At = finding.At ?? now })];
 
@@ -219,6 +225,12 @@ internal sealed class ProgramRun : IApplicationRun
 
     private List<RunningNode> Joiners() => !_settings.LacksSeeds ? []
         : [.. _cluster.Nodes.Where(node => node is { Life: NodeState.Running, Membership.IsTerminated: false } && !IsMember(node))];
+
+    private void NoteDeadlock(string sentence)
+    {
+        Log.Add(NodeProcess.Current.Name, "warn", sentence);
+        _deadlock ??= new RunFinding("No Deadlock", Basis.Actors, VerdictKind.Violated, sentence) { At = Reported.Now };
+    }
 
     private Task<int> RunTests()
     {

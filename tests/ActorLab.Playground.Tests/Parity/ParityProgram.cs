@@ -5,12 +5,12 @@ namespace ActorLab.Tests.Playground.Parity;
 /// <summary>
 /// One of the programs in this folder's text files. Each begins with <c>## its name</c>. The line after that has what it prints, with
 /// <c> | </c> between the lines. A comment <c>// shows:</c> has text that the page must show too, and <c>// stops:</c> the reason with
-/// which the tab must end the run instead.
+/// which the tab must end the run instead. <c>// simulation:</c> is that reason for the simulated machine.
 /// </summary>
 internal sealed record ParityProgram(string Name, string[] Prints, string Source)
 {
     /// <summary>What all of them have beside their own text.</summary>
-    private const string Surroundings = """
+    public const string Surroundings = """
         global using System;
         global using System.Collections.Generic;
         global using System.Linq;

@@ -28,6 +28,15 @@ public sealed class ParityTests(PageProcess page) : IClassFixture<PageProcess>
     public async Task Real_threads_print_what_the_program_says(string name) =>
         Assert.Equal(ParityProgram.All[name].Prints, await RealRun.Of(ParityProgram.All[name].Files));
 
+    [Fact]
+    [Trait("Tier", "Weekly")]
+    public async Task The_simulated_machine_prints_what_each_program_says()
+    {
+        var differences = await SimulatedRun.DifferencesOf([.. ParityProgram.All.Values]);
+
+        Assert.True(differences.Count == 0, string.Join('\n', differences));
+    }
+
     [Theory]
     [InlineData(1)]
     public async Task Generated_actors_print_the_same_in_the_tab_and_on_real_threads(int seed)

@@ -132,6 +132,51 @@ public sealed class WebApplicationTests(PageProcess page) : IClassFixture<PagePr
         Assert.Contains("n1 answers: 200 late", outcome.Shown, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("""Console.WriteLine(await http.GetStringAsync("/ping"));""", "pong")]
+    [InlineData("""Console.WriteLine((await http.GetAsync($"/ping?{new string('a', 200)}")).StatusCode);""", "RequestUriTooLong")]
+    [InlineData("""await http.GetAsync("/login"); Console.WriteLine(await http.GetStringAsync("/who"));""", "ann")]
+    [InlineData("""try { await http.GetAsync("/slow"); } catch (TaskCanceledException) { await Task.Delay(500); }""", "aborted")]
+    [InlineData("""Console.WriteLine((await http.PostAsync("/large", new StringContent("12345678901"))).StatusCode);""", "OK")]
+    public async Task A_server_has_the_port_and_the_limits_that_it_gives_Kestrel(string client, string expected)
+    {
+        var outcome = await page.Play(TabRun.Of(ConfiguredServerAnd(client), 10));
+
+        Assert.True(outcome.Printed.SequenceEqual([expected]), outcome.Shown);
+    }
+
+    [Fact]
+    public async Task A_body_that_Kestrel_would_refuse_stops_the_run()
+    {
+        var files = ConfiguredServerAnd("""await http.PostAsync("/small", new StringContent("12345678901"));""");
+
+        var outcome = await page.Play(TabRun.Of(files, 10));
+
+        Assert.Contains("POST /small has a body above Kestrel's limit of 10 bytes", outcome.Shown, StringComparison.Ordinal);
+    }
+
+    private static Dictionary<string, string> ConfiguredServerAnd(string client) =>
+        new(ServerAnd($"http.BaseAddress = new Uri(\"http://localhost:5200\");\n{client}"))
+        {
+            ["Server/Program.cs"] = """
+                var builder = WebApplication.CreateBuilder();
+                builder.WebHost.ConfigureKestrel(kestrel =>
+                {
+                    kestrel.ListenAnyIP(5200);
+                    kestrel.Limits.MaxRequestLineSize = 100;
+                    kestrel.Limits.MaxRequestBodySize = 10;
+                });
+                var app = builder.Build();
+                app.MapGet("/ping", () => "pong");
+                app.MapGet("/login", (HttpResponse response) => response.Cookies.Append("user", "ann"));
+                app.MapGet("/who", (HttpRequest request) => request.Cookies["user"]);
+                app.MapGet("/slow", (CancellationToken gone) => Task.Delay(9000, gone).ContinueWith(_ => Console.WriteLine("aborted")));
+                app.MapPost("/small", () => "taken");
+                app.MapPost("/large", [Microsoft.AspNetCore.Mvc.RequestSizeLimit(100)] () => "taken");
+                app.Run();
+                """,
+        };
+
     private static Dictionary<string, string> ServerAnd(string client) => new()
     {
         ["Server/Server.csproj"] = WebProject,

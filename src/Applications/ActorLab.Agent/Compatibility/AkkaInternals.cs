@@ -103,6 +103,7 @@ public static class AkkaInternals
     // To start each run in a browser from the same static fields, and to give the reader's settings their lines.
     public static readonly AkkaMember MonotonicClock = new(AkkaUse.Browser, "Akka", "Util.MonotonicClock");
     public static readonly AkkaMember SharedRandom = new(AkkaUse.Browser, "Akka", "Util.ThreadLocalRandom", "_rng", "ThreadLocal`1");
+    public static readonly AkkaMember LoggerCount = new(AkkaUse.Browser, "Akka", "Event.LoggingBus", "_loggerId", "Int32");
     public static readonly AkkaMember UnsubscriberCount =
         new(AkkaUse.Browser, "Akka", "Event.EventStream", "UnsubscribersCounter", "AtomicCounter");
     public static readonly AkkaMember TransportCount =

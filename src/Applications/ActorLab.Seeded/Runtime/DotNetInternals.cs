@@ -287,6 +287,9 @@ public static partial class DotNetInternals
         public static void ForgetSharedRandom() =>
             Random.Shared.GetType().GetField("t_random", BindingFlags.Static | BindingFlags.NonPublic)!.SetValue(null, null);
 
+        public static Func<T>? FactoryOf<T>(ThreadLocal<T> local) =>
+            (Func<T>?)typeof(ThreadLocal<T>).GetField("_valueFactory", BindingFlags.Instance | BindingFlags.NonPublic)!.GetValue(local);
+
         [UnsafeAccessor(UnsafeAccessorKind.Method)]
         public static extern void ExecuteDirectly(Task task, Thread thread);
 

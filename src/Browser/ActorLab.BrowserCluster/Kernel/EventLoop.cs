@@ -17,12 +17,10 @@ public sealed class EventLoop
     private const int ReadsOfSpin = 1_000;
     private const ulong HashPrime = 1_099_511_628_211;
 
-    private readonly Queue<Work> _ready = new();
-    private readonly Stack<Work> _depthFirst = new();
+    private readonly WorkQueue _ready = new();
     private readonly PriorityQueue<Work, long> _timers = new();
     private readonly NestedWaits _waits = new();
     private readonly ulong _seed;
-    private ShuffledWork<Work>? _shuffled;
     private Dice _latencies;
     private long _now;
     private long _steps;
@@ -67,6 +65,9 @@ public sealed class EventLoop
     /// <summary>Takes a sentence about the running process for the program's log.</summary>
     public Action<string>? Warn { get; set; }
 
+    /// <summary>Takes a sentence about threads of the running process that wait for each other's locks.</summary>
+    public Action<string>? Deadlocked { get; set; }
+
     /// <summary>Null for a run that the page shows.</summary>
     public RunVariation? Variation { get; init; }
 
@@ -74,7 +75,7 @@ public sealed class EventLoop
     public bool EndsSpins { get; set; }
 
     /// <inheritdoc cref="Shuffle"/>
-    public bool IsShuffled => _shuffled is not null;
+    public bool IsShuffled => _ready.IsShuffled;
 
     /// <summary>Whether the reader's code has read a clock.</summary>
     public bool IsClockRead { get; set; }
@@ -100,18 +101,14 @@ public sealed class EventLoop
         {
             Arm(late, new Work(owner, work, Recorded.Cause));
         }
-        else if (_shuffled is not null && owner != Driver && Process != Driver)
-        {
-            _shuffled.Ready.Add(new Work(owner, work, Recorded.Cause));
-        }
         else
         {
-            _ready.Enqueue(new Work(owner, work, Recorded.Cause));
+            _ready.Add(new Work(owner, work, Recorded.Cause), mayShuffle: owner != Driver && Process != Driver);
         }
     }
 
     /// <summary>From now on a seed draws the order of the nodes' work. What the lab does, such as typing lines, keeps its order.</summary>
-    public void Shuffle(long seed) => _shuffled = new ShuffledWork<Work>(seed) { Ready = _shuffled?.Ready ?? [] };
+    public void Shuffle(long seed) => _ready.Shuffle(seed);
 
     public void After(TimeSpan delay, LoopProcess owner, Action work) => Arm(delay, new Work(owner, work, Recorded.Cause));
 
@@ -156,7 +153,7 @@ public sealed class EventLoop
     {
         foreach (var work in process.Held ?? [])
         {
-            _ready.Enqueue((Work)work);
+            _ready.Add((Work)work);
         }
 
         process.Held = null;
@@ -260,7 +257,7 @@ public sealed class EventLoop
         _now += BusySpans.Length.Ticks;
         while (_timers.TryPeek(out _, out var due) && due <= _now)
         {
-            _ready.Enqueue(_timers.Dequeue());
+            _ready.Add(_timers.Dequeue());
         }
 
         return Now;
@@ -268,24 +265,9 @@ public sealed class EventLoop
 
     private Work? Next(long deadline)
     {
-        if (Variation is { IsDepthFirst: true })
-        {
-            foreach (var made in Variation.IsReversed ? _ready : _ready.Reverse())
-            {
-                _depthFirst.Push(made);
-            }
-
-            _ready.Clear();
-        }
-
-        if (_depthFirst.TryPop(out var work) || _ready.TryDequeue(out work))
+        if (_ready.Take(Variation) is { } work)
         {
             return work;
-        }
-
-        if (_shuffled?.Take() is { } drawn)
-        {
-            return drawn;
         }
 
         Busy.Rest();
@@ -333,6 +315,4 @@ public sealed class EventLoop
                 break;
         }
     }
-
-    private sealed record Work(LoopProcess Owner, object Item, int Cause);
 }

@@ -11,4 +11,6 @@ public class LoopProcess
 
     /// <summary>The work of a dead process is thrown away.</summary>
     public bool IsDead { get; set; }
+
+    internal PoolStarvation Pool { get; } = new();
 }

@@ -13,6 +13,7 @@ internal static class SharedStatics
         // This clock counts from its first use.
         RuntimeHelpers.RunClassConstructor(((Type)AkkaInternals.MonotonicClock.Info).TypeHandle);
         AkkaInternals.SharedRandom.Get<ThreadLocal<Random>>(null).Value = new Random(seed.GetHashCode());
+        AkkaInternals.LoggerCount.Set(null, 0);
         AkkaInternals.UnsubscriberCount.Get<AtomicCounter>(null).GetAndSet(0);
         AkkaInternals.TransportCount.Get<AtomicCounter>(null).GetAndSet(0);
         AkkaInternals.VersionCount.Get<AtomicCounterLong>(null).GetAndSet(1);

@@ -6,18 +6,17 @@ namespace ActorLab.BrowserCluster;
 /// Work that is ready, in an order that a seed draws. A thread pool promises no order, so each of these is one that real threads may take.
 /// Some seeds prefer the newest work, which lets a long chain of messages overtake a short one.
 /// </summary>
-internal sealed class ShuffledWork<TWork>(long seed)
-    where TWork : class
+internal sealed class ShuffledWork(long seed)
 {
     private static readonly double[] SharesOfNewest = [0, 0.5, 0.9];
 
     private readonly double _shareOfNewest = SharesOfNewest[seed % SharesOfNewest.Length];
     private Dice _dice = new((ulong)seed);
 
-    public List<TWork> Ready { get; init; } = [];
+    public List<Work> Ready { get; init; } = [];
 
     /// <returns>Null if no work is ready.</returns>
-    public TWork? Take()
+    public Work? Take()
     {
         if (Ready.Count == 0)
         {

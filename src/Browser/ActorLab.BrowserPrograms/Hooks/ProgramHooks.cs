@@ -56,19 +56,19 @@ public static class ProgramHooks
         }
     }
 
-    /// <returns>The most threads that a dispatcher of the program's actors has on any machine; 0 if it has no fixed number.</returns>
+    /// <returns>The most threads that a dispatcher of the program's actors has on any machine; 0 if it uses .NET's pool.</returns>
     private static int ThreadsOf(Config dispatcher)
     {
         var id = dispatcher.GetString("id", "");
         var isOfAkka = id.StartsWith("akka.", StringComparison.Ordinal) && id != Akka.Dispatch.Dispatchers.DefaultDispatcherId;
-        var isFixed = dispatcher.GetString("type") switch
+        var threads = dispatcher.GetInt("dedicated-thread-pool.thread-count", dispatcher.GetInt("fork-join-executor.parallelism-max"));
+        return dispatcher.GetString("type") switch
         {
-            "ForkJoinDispatcher" => true,
-            "PinnedDispatcher" or "TaskDispatcher" or "SynchronizedDispatcher" => false,
-            _ => dispatcher.GetString("executor") == "fork-join-executor",
+            _ when isOfAkka => 0,
+            "ForkJoinDispatcher" => threads,
+            "PinnedDispatcher" => int.MaxValue,
+            "TaskDispatcher" or "SynchronizedDispatcher" => 0,
+            _ => dispatcher.GetString("executor") == "fork-join-executor" ? threads : 0,
         };
-        return isOfAkka || !isFixed
-            ? 0
-            : dispatcher.GetInt("dedicated-thread-pool.thread-count", dispatcher.GetInt("fork-join-executor.parallelism-max"));
     }
 }

@@ -21,23 +21,26 @@ internal sealed class TabServer
     private const string UsualAddress = "http://localhost:5000";
 
     private readonly HttpMessageInvoker _invoker;
+    private readonly KestrelSettings _kestrel;
     private readonly ILogger _log;
 
     private TabServer(string node, IServiceProvider services)
     {
         var server = (TestServer)services.GetRequiredService<IServer>();
-        _invoker = new HttpMessageInvoker(server.CreateHandler());
+        _kestrel = services.GetRequiredService<KestrelSettings>();
+        _invoker = new HttpMessageInvoker(server.CreateHandler(_kestrel.WatchBody));
         _log = services.GetRequiredService<ILoggerFactory>().CreateLogger("Microsoft.AspNetCore.Server");
+        var urls = server.Features.GetRequiredFeature<IServerAddressesFeature>().Addresses.DefaultIfEmpty(UsualAddress);
         Addresses =
         [
-            .. from text in server.Features.GetRequiredFeature<IServerAddressesFeature>().Addresses.DefaultIfEmpty(UsualAddress)
+            .. from text in _kestrel.Read(services) is [_, ..] own ? own : urls
                let address = Microsoft.AspNetCore.Http.BindingAddress.Parse(text)
                select new UriBuilder(address.Scheme, "localhost", address.Port).Uri,
         ];
         Forms = [.. HandRequests.RoutesOf(node, services)];
     }
 
-    /// <summary>Where Kestrel would listen, by the program's URLs.</summary>
+    /// <summary>Where Kestrel would listen.</summary>
     public Uri[] Addresses { get; }
 
     public RequestForm[] Forms { get; }
@@ -54,6 +57,7 @@ internal sealed class TabServer
             var features = new FeatureCollection();
             features.Set<IServerAddressesFeature>(new ServerAddressesFeature());
             services.AddSingleton<IServer>(provider => new TestServer(provider, features));
+            KestrelSettings.AddTo(services, assemblies);
         }
 
         if (services.FirstOrDefault(service => service.ServiceType.Name == nameof(ApplicationPartManager)) is { } controllers)
@@ -74,13 +78,24 @@ internal sealed class TabServer
     }
 
     /// <summary>Answers with the whole body, and with 500 for an exception, as Kestrel does.</summary>
-    public async Task<HttpResponseMessage> Answer(HttpRequestMessage request)
+    /// <param name="request">As it has arrived.</param>
+    /// <param name="aborted">Cancelled when the client has given up. Nobody reads the answer then.</param>
+    public async Task<HttpResponseMessage> Answer(HttpRequestMessage request, CancellationToken aborted)
     {
+        if (_kestrel.RefusalOf(request) is { } refusal)
+        {
+            return new HttpResponseMessage(refusal);
+        }
+
         try
         {
-            var response = await _invoker.SendAsync(request, CancellationToken.None).ConfigureAwait(false);
-            await response.Content.LoadIntoBufferAsync().ConfigureAwait(false);
+            var response = await _invoker.SendAsync(request, aborted).ConfigureAwait(false);
+            await response.Content.LoadIntoBufferAsync(aborted).ConfigureAwait(false);
             return response;
+        }
+        catch (Exception error) when (aborted.IsCancellationRequested && error is (OperationCanceledException or IOException))
+        {
+            return new HttpResponseMessage(HttpStatusCode.RequestTimeout);
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {

@@ -127,7 +127,7 @@ internal sealed class SeedTrials(IPageApplication application, ClusterSetup setu
     {
         if (plan.Usual is { LogsError: false } && FirstErrorOf(run) is { } error)
         {
-            return $"{error.Node} logs an error, and none in the usual order: {error.Text}";
+            return $"{error.Node} logs an error, and none in the usual order: {error.Text.TrimEnd('.')}.";
         }
 
         return plan.Usual is { ExitCode: 0 } && run.Now.ExitCode is > 0 or < 0

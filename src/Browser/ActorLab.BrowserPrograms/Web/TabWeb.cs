@@ -65,7 +65,10 @@ internal sealed class TabWeb(LiveCluster cluster, OrderedDictionary<string, Prog
 
         // The test server disposes of a request's content, which a redirect needs again.
         using var copy = await CopyOf(request, cancellationToken).ConfigureAwait(false);
-        var answer = AnswerOf(cluster[node].Process, () => server.Answer(copy));
+        var owner = cluster[node].Process;
+        var aborted = new CancellationTokenSource();
+        using var giveUp = cancellationToken.Register(() => cluster.Loop.Post(owner, new Action(aborted.Cancel)));
+        var answer = AnswerOf(owner, () => server.Answer(copy, aborted.Token));
         while (await Task.WhenAny(answer, Task.Delay(Poll, cancellationToken)).ConfigureAwait(false) != answer)
         {
             cancellationToken.ThrowIfCancellationRequested();

@@ -126,10 +126,15 @@ export async function findBug(backend, fromHere) {
       ? `Your program runs under random faults, for about ${MAX_MINUTES} minutes or until it fails.`
       : `Your program runs with up to ${MAX_ORDERS} other orders of its messages.`);
     const search = new BugSearch(backend, setup, plan);
-    sheet.addEventListener("close", () => search.stop());
+    let isRunning = true;
+    sheet.addEventListener("close", () => {
+      search.stop();
+      if (isRunning && !search.failure) backend.notice.tell(`The search was stopped. ${summaryOf(search.trials)}`);
+    });
     await search.run(text => say(progress, text)).catch(error => {
       if (!search.failure) throw error; // A failure counts even if its shrinking was stopped.
     }).finally(() => search.stop());
+    isRunning = false;
     if (!search.failure) return put(body, reportWithoutFailure(backend, search));
     sheet.close();
     const isSameRun = backend.compiled === compiled && backend.saved?.setup.name === setup.name;

@@ -125,11 +125,11 @@ public static class OwnLocks
         var name = InternalCurrentActorCellKeeper.Current?.Self.Path.Name ?? "a thread";
         var waiter = new Waiter(Thread, name, CodeGuard.PlaceInWords, isForGood);
         held.Waiters.Add(waiter);
-        WarnIfCircle(waiter);
+        ReportIfCircle(waiter);
         return waiter;
     }
 
-    private static void WarnIfCircle(Waiter first)
+    private static void ReportIfCircle(Waiter first)
     {
         var waits = Locks.Values.SelectMany(held => held.Waiters.Select(waiter => (Waiter: waiter, held.Owner)))
             .Where(wait => wait.Waiter.IsForGood).ToDictionary(wait => wait.Waiter.Thread);
@@ -141,7 +141,7 @@ public static class OwnLocks
             thread = wait.Owner;
             if (thread == first.Thread)
             {
-                EventLoop.Current.Warn?.Invoke($"This is a deadlock: {string.Join("; ", circle)}.");
+                EventLoop.Current.Deadlocked?.Invoke($"This is a deadlock: {string.Join("; ", circle)}.");
                 return;
             }
         }

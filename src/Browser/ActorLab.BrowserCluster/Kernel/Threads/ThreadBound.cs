@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Reflection;
 using System.Runtime.CompilerServices;
 using ActorLab.Playground;
 using ActorLab.Seeded;
@@ -83,8 +82,7 @@ public static class ThreadBound
         ThreadLocal<T> Copy()
         {
             Copied.TryAdd(local, local);
-            var factory = typeof(ThreadLocal<T>).GetField("_valueFactory", BindingFlags.Instance | BindingFlags.NonPublic)!.GetValue(local);
-            return factory is Func<T> known ? new(known) : new();
+            return Seeded.DotNetInternals.OfBrowser.FactoryOf(local) is { } factory ? new(factory) : new();
         }
     }
 

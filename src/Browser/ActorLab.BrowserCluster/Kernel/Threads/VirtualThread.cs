@@ -73,9 +73,17 @@ internal sealed class VirtualThread
     {
         var loop = EventLoop.Current;
         var process = loop.Process;
+        var pool = PoolStarvation.UsesPool(call.Context.Cell) ? process.Pool : null;
+        pool?.Block(_blockedAt);
         call.Awaited.ContinueWith(
-            _ => loop.Post(process, new Action(() => Resume(call))),
+            _ => loop.Post(process, new Action(GoOn)),
             CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+
+        void GoOn()
+        {
+            pool?.Release();
+            Resume(call);
+        }
     }
 
     private void Resume(Call innermost)
