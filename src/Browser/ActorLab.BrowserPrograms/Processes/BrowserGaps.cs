@@ -18,7 +18,8 @@ internal static class BrowserGaps
             if (IsGap(cause))
             {
                 var what = $"{cause.GetType().Name}: {SafeText.Shorten(cause.Message.ReplaceLineEndings(" "), 200).TrimEnd('.')}";
-                CodeGuard.Stop($"{node} uses a part of .NET that a browser lacks ({what}): download the program to run it on processes");
+                var place = ThrowSites.Of(cause)?.Line is (var file, var line) ? $", at line {line} of {file}" : "";
+                CodeGuard.Stop($"{node} uses a part of .NET that a browser lacks ({what}){place}: download the program to run it");
                 return true;
             }
         }
