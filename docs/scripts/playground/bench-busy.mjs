@@ -1,6 +1,6 @@
 // Measures programs that keep their actors busy, each at two sizes. With the address of another version, it measures both by turns.
 // ONLY is a pattern for the names to run, such as "tell 100000".
-import { address, launch, processorMillis, report } from "./browser.mjs";
+import { address, dropProgram, launch, processorMillis, report } from "./browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -50,12 +50,7 @@ async function measure(site, source) {
     const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
     page.setDefaultTimeout(MAX_MILLIS);
     await page.goto(site);
-    await page.locator("main > :not([hidden])").first().waitFor();
-    await page.evaluate(text => {
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([text], "Program.cs"));
-      document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-    }, source);
+    await dropProgram(page, source);
     await page.fill("program-console input", "go");
     await page.waitForTimeout(MILLIS_TO_SETTLE);
     const [memory, start] = [await megabytesOf(page), await processorMillis(browser)];

@@ -1,6 +1,6 @@
 // Measures the wait and the download until a reader's program first answers, with nothing cached: #new, and a web application.
 // With the address of another version's playground, it measures that version's #new too, by turns.
-import { address, launch, report, shows, timed, type } from "./browser.mjs";
+import { address, dropProgram, launch, report, shows, timed, type } from "./browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -22,12 +22,7 @@ const openNew = site => async page => {
 /** @param {Page} page */
 async function askWebApplication(page) {
   await page.goto(address);
-  await page.locator("main > :not([hidden])").first().waitFor();
-  await page.evaluate(text => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], "Program.cs"));
-    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-  }, WEB_APPLICATION);
+  await dropProgram(page, WEB_APPLICATION);
   await page.locator("button[aria-keyshortcuts=r]:text-is('Requests')").waitFor({ timeout: 300_000 });
   await type(page, "request http GET /");
   await shows(page, "body", "answers: 200");

@@ -49,3 +49,13 @@ export async function type(page, command) {
   await page.fill(".prompt input", command);
   await page.press(".prompt input", "Enter");
 }
+
+/** @type {(page: import("playwright-core").Page, source: string) => Promise<void>} Drops a Program.cs on the page, once that is open. */
+export async function dropProgram(page, source) {
+  await page.locator("main > :not([hidden])").first().waitFor();
+  await page.evaluate(text => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], "Program.cs"));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  }, source);
+}

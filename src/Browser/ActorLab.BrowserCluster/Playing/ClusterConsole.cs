@@ -137,7 +137,7 @@ public sealed class ClusterConsole
         (_, "tail") or ("cluster", "status" or "leader") => "is for a cluster of processes. Here the stage shows that.",
         ("journal", "show") or ("fault", _) or ("log", "export") or ("live", "plan") or ("partition", "flap") =>
             "needs a cluster of processes: lab up --run akka starts one.",
-        ("request", _) => "needs a web application, and this program is none.",
+        ("request", _) => "needs a web application.",
         _ => null,
     };
 }
