@@ -58,6 +58,7 @@ public sealed class AppMessageSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Without_the_switch_the_commands_name_it()
     {
         await using var lab = await LabProcess.Start("--app", $"{Apps.Plain}:1");

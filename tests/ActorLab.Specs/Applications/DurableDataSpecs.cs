@@ -24,12 +24,14 @@ public sealed class DurableDataSpecs : IDisposable
     public Task So_they_do_on_processes() => Lab(0, ["test", "--app", $"{Apps.Stores}#AllRestart"]);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task With_port_0_they_are_lost_as_with_LMDB() => Assert.Contains(
         "the key is back",
         await Lab(1, ["simulate", "--app", $"{Apps.Stores}#AllRestart", "--settings=akka.remote.dot-netty.tcp.port=0", .. Quick]),
         StringComparison.Ordinal);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public Task A_test_method_has_durable_keys() =>
         Lab(0, ["simulate", "--app", Apps.Stores, "--test=Survives_its_system", "--runs=2", "--threads=1"]);
 
@@ -53,6 +55,7 @@ public sealed class DurableDataSpecs : IDisposable
         StringComparison.Ordinal);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task An_account_of_the_bank_is_running_again_in_the_next_lab()
     {
         string[] bank = ["--run=akka", "--nodes=1", "--settings", Remember];
@@ -66,6 +69,7 @@ public sealed class DurableDataSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task So_is_an_entity_of_the_labs_own_nodes()
     {
         string[] store = ["--run=tx", "--nodes=2", "--settings", Remember];

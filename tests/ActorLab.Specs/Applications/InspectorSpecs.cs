@@ -34,6 +34,7 @@ public sealed class InspectorSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task No_state_of_a_member_that_leaves_is_missed_while_nobody_looks()
     {
         await using var bank = new InspectedBank("akka.cluster.min-nr-of-members = 2");
@@ -52,6 +53,7 @@ public sealed class InspectorSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_crashed_entity_is_restarted_and_the_lines_of_Petabridge_Cmd_show_it()
     {
         await using var bank = new InspectedBank();
@@ -76,6 +78,7 @@ public sealed class InspectorSpecs
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_frame_stays_small_with_ten_thousand_entities_and_shows_their_rebalance()
     {
         await using var bank = new InspectedBank();

@@ -168,6 +168,7 @@ public sealed class PlaySpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task A_request_is_followed_to_its_line_and_sent_again_to_each_build()
     {
         await using var lab = await PlayedLab.StartWith("counter.cs", Counter);

@@ -33,6 +33,7 @@ public sealed class ReachSpecs : IDisposable
     }
 
     [ConfinedFact]
+    [Trait("Tier", "Weekly")]
     public async Task What_is_allowed_is_reached_and_nothing_beside_it()
     {
         using var mocks = new Mocks(_real);
@@ -48,6 +49,7 @@ public sealed class ReachSpecs : IDisposable
     }
 
     [ConfinedFact]
+    [Trait("Tier", "Weekly")]
     public async Task Writes_that_are_lost_after_a_refusal_are_undecided() => Assert.Matches(
         $"is lost.* A refusal may have caused that.*--allow {_real} ", (await Test(3, "InFiles")).ReplaceLineEndings(" "));
 

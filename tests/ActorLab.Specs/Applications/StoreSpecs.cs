@@ -21,6 +21,7 @@ public sealed class StoreSpecs : IDisposable
         Assert.DoesNotContain("--allow", await Lab(0, [command, .. Short, "--arg", way]), StringComparison.Ordinal);
 
     [PostgresFact]
+    [Trait("Tier", "Weekly")]
     public async Task So_it_does_on_PostgreSQL_which_is_not_refused()
     {
         await using var database = await PostgresServer.Start();
@@ -31,6 +32,7 @@ public sealed class StoreSpecs : IDisposable
     public Task So_does_a_test_method() => Lab(0, ["simulate", "--app", Apps.Stores, "--test", "Ways.All"]);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_test_that_misses_its_real_store_is_not_called_broken() => Assert.Contains(
         "has moved the data", await Lab(3, ["simulate", "--app", Apps.Stores, "--test=Looks_into_its_folder"]), StringComparison.Ordinal);
 

@@ -75,6 +75,7 @@ public sealed class LessonSpecs(Classroom room) : IClassFixture<Classroom>
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_student_may_act_by_hand_and_a_step_that_never_comes_true_stops_nothing()
     {
         var lab = await room.Lab("none");

@@ -71,6 +71,7 @@ public sealed class MachineSpecs(ITestOutputHelper output)
     }
 
     [NetworkFact]
+    [Trait("Tier", "Weekly")]
     public async Task A_machine_simulates_only_the_application_that_its_own_user_named()
     {
         // On a fresh machine, the first simulation compiles a copy of .NET, which takes longer than a join may.

@@ -7,7 +7,7 @@ namespace ActorLab.Specs.Playground;
 public sealed class AkkaLessonSpecs
 {
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_lesson_shows_only_what_it_has_introduced_and_its_run_can_be_explored()
     {
         await using var site = await ServedSite.Start();

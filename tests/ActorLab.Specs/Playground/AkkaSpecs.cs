@@ -69,7 +69,7 @@ public sealed class AkkaSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task Settings_in_a_link_are_read_first_and_can_be_corrected_compared_and_shared_without_secrets()
     {
         await using var site = await ServedSite.Start();

@@ -57,6 +57,7 @@ public sealed class CalmPageSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task Each_topic_opens_with_few_controls_and_large_text()
     {
         await using var site = await ServedSite.Start();
@@ -131,6 +132,7 @@ public sealed class CalmPageSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task Akkas_picture_shows_suspicion_a_countdown_and_both_leaders_and_keeps_seven_nodes_legible()
     {
         await using var site = await ServedSite.Start();
@@ -165,6 +167,7 @@ public sealed class CalmPageSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task The_chain_forks_on_the_stage_and_FLPs_outcomes_narrow_to_one()
     {
         await using var site = await ServedSite.Start();

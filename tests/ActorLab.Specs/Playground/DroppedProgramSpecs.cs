@@ -130,7 +130,7 @@ public sealed class DroppedProgramSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task The_reader_chooses_among_the_programs_of_a_folder_and_drops_new_settings_on_them()
     {
         const string Status = "run-code [role=status]";

@@ -57,6 +57,7 @@ public sealed class LearningSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task A_click_counts_while_the_last_move_is_shown_and_a_double_click_counts_once()
     {
         await using var site = await ServedSite.Start();
@@ -76,6 +77,7 @@ public sealed class LearningSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task A_level_shows_plain_names_and_what_a_crash_would_lose()
     {
         await using var site = await ServedSite.Start();

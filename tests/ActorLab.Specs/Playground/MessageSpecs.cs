@@ -12,7 +12,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
     private const string Ending = ".trail [role=status]";
 
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task Recording_and_stepping_by_messages_leave_the_run_as_it_is()
     {
         await using var site = await ServedSite.Start();
@@ -48,7 +48,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
     }
 
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task Each_cause_is_the_one_that_its_message_names_under_random_faults()
     {
         var seed = Random.Shared.Next(1_000_000);
@@ -83,7 +83,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
     }
 
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task A_lost_request_ends_where_it_stopped_and_showing_it_runs_none_of_the_programs_code()
     {
         await using var site = await ServedSite.Start();
@@ -142,7 +142,7 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
     }
 
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task Only_what_Akka_permits_is_done_to_a_message()
     {
         await using var site = await ServedSite.Start();

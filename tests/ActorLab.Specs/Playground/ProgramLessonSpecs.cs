@@ -55,6 +55,7 @@ public sealed class ProgramLessonSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task A_reader_reaches_a_goal_with_an_edit_of_their_own()
     {
         await using var site = await ServedSite.Start();

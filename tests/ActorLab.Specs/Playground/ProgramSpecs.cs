@@ -13,15 +13,15 @@ namespace ActorLab.Specs.Playground;
 public sealed class ProgramSpecs
 {
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public Task A_Main_that_blocks_and_a_host_with_Akkas_modules_run_as_they_are() => Play("blocking-main", "hosted-modules");
 
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public Task Unstable_hashes_and_a_forgotten_reply_are_not_hidden() => Play("hash-code-shards", "set-order", "forgotten-reply");
 
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public Task A_project_is_built_and_started_with_its_own_settings() => Play("project-settings");
 
     [ProgramFact("chromium", "chromium")]

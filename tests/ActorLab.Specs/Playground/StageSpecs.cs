@@ -39,6 +39,7 @@ public sealed class StageSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task A_reader_partitions_nine_servers_inspects_one_and_jumps_back_to_the_election()
     {
         await using var site = await ServedSite.Start();

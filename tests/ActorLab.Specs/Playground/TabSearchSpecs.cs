@@ -28,7 +28,7 @@ public sealed class TabSearchSpecs
 
     /// <summary>The bank's engine is trimmed, and must still have all that a storm needs.</summary>
     [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Weekly")]
     public async Task The_unedited_bank_holds_under_a_storm()
     {
         await using var site = await ServedSite.Start();

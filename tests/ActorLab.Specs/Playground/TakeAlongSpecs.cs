@@ -40,6 +40,7 @@ public sealed class TakeAlongSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task The_code_of_an_embed_waits_for_Run_and_stays_text_in_an_issue()
     {
         await using var site = await ServedSite.Start();
@@ -85,6 +86,7 @@ public sealed class TakeAlongSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task A_run_is_saved_as_pictures_and_a_video_and_its_issue_has_its_faults()
     {
         await using var site = await ServedSite.Start();
@@ -110,6 +112,7 @@ public sealed class TakeAlongSpecs
     }
 
     [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task A_figure_of_a_chapter_is_a_still_that_runs_when_it_is_touched()
     {
         await using var site = await ServedSite.Start();

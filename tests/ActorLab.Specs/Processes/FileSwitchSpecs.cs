@@ -14,6 +14,7 @@ public sealed class FileSwitchSpecs : IDisposable
     private readonly Workplace _here = new();
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Maelstrom_takes_its_nodes_and_its_faults_from_files()
     {
         _here.Write("nodes.txt", "left\r\nright\r\n");
@@ -42,6 +43,7 @@ public sealed class FileSwitchSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task The_bank_takes_its_settings_and_its_token_from_files()
     {
         const string token = "0123456789abcdef0123456789abcdef";

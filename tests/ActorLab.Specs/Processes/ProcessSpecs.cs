@@ -146,6 +146,7 @@ public sealed class ProcessSpecs
     /// the write as well.
     /// </summary>
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_node_that_lost_its_journal_comes_back_by_the_advice_and_no_acknowledged_write_is_lost()
     {
         await using var before = await LabProcess.Start("--nodes=3");

@@ -20,6 +20,7 @@ public sealed class FlappingSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task Cuts_of_all_shapes_come_and_go_under_load()
     {
         await using var spec = await RaftSpec.Start(output, nodes: 5);

@@ -24,6 +24,7 @@ public sealed class MembersSpec(ITestOutputHelper output)
     };
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task A_server_is_replaced_under_load_and_faults()
     {
         await using var spec = await LabSpec.Start(output, new SpecOptions

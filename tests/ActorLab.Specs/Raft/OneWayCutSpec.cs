@@ -38,6 +38,7 @@ public sealed class OneWayCutSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task A_follower_that_does_not_hear_the_leader_does_not_disturb_the_rest()
     {
         await using var spec = await RaftSpec.Start(output, nodes: 3);
@@ -55,6 +56,7 @@ public sealed class OneWayCutSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task A_follower_that_the_leader_does_not_hear_still_follows()
     {
         await using var spec = await RaftSpec.Start(output, nodes: 3);

@@ -34,6 +34,7 @@ public sealed class RestartSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task Each_node_in_turn_crashes_under_load_and_nothing_is_lost_or_twice()
     {
         await using var spec = await RaftSpec.Start(output, nodes: 3, store: StoreKind.Sqlite);

@@ -7,13 +7,12 @@ using Akka.Remote;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary>Deployments, the judges that need no code, and what else a description can say.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class BugSearchSpecs : IDisposable
 {
     private readonly Workplace _here = new();
 
     [Fact]
-    [Trait("Tier", "Weekly")]
     public async Task The_plain_search_finds_three_real_bugs() => Assert.Matches(
         @"(?s)(seed \d+, .*){3}",
         await _here.Lab(
@@ -28,7 +27,6 @@ public sealed class BugSearchSpecs : IDisposable
             "--env", "AUDIT=true", "--shrink-time=0"));
 
     [Fact]
-    [Trait("Tier", "Weekly")]
     public async Task Cluster_Bootstrap_forms_one_cluster_and_admits_new_nodes()
     {
         var output = await _here.Lab(0, "simulate", "--app", Apps.Source("BootstrapApp"), "--faults=roll");
@@ -37,7 +35,6 @@ public sealed class BugSearchSpecs : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "Weekly")]
     public async Task Each_judge_of_the_agent_finds_its_mistake()
     {
         var run = Workplace.RunsIn(await Simulate<Mistakes>(1, "--faults=none", "--json")).Single();
@@ -47,12 +44,10 @@ public sealed class BugSearchSpecs : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "Weekly")]
     public async Task A_scenario_fails_at_the_step_that_is_not_as_expected() =>
         Assert.Contains("Step 5 expects \"still cut\" on n1. It was false.", await Simulate<CutAndHeal>(1), StringComparison.Ordinal);
 
     [Fact]
-    [Trait("Tier", "Weekly")]
     public async Task On_processes_the_nodes_are_replaced_and_a_fresh_one_joins()
     {
         await File.WriteAllTextAsync(Path.Combine(_here.Folder, "plan.json"), """

@@ -62,6 +62,7 @@ public sealed class ConfinementSpecs : IDisposable
     }
 
     [ConfinedFact]
+    [Trait("Tier", "Weekly")]
     public async Task A_single_method_writes_to_exactly_the_paths_that_are_allowed()
     {
         await WriteResults(["--allow=users/folder", "--allow=users/made", "--allow=users/new.txt", "--allow=users/old.txt"]);

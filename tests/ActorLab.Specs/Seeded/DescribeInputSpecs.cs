@@ -19,6 +19,7 @@ public sealed class DescribeInputSpecs : IDisposable
     private readonly Workplace _here = new();
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_folder_with_an_AppHost_that_has_Redis()
     {
         WriteProgram("repo/Api", Hello);

@@ -135,6 +135,7 @@ public sealed class DescribeSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_program_that_cannot_start_is_undecided()
     {
         _here.Write("Broken/Broken.csproj", """

@@ -55,6 +55,7 @@ public sealed class ExplanationSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Of_several_calls_that_went_wrong_the_one_that_the_check_names_is_explained()
     {
         var why = await Explain("EveryParcelShips", """{"do": "plugin", "node": "n1", "trouble": "rejectedWrites"}""");
@@ -63,6 +64,7 @@ public sealed class ExplanationSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task An_actor_that_a_failed_write_has_stopped_for_good_is_named()
     {
         var why = await Explain("AlwaysComplains", """{"do": "journal", "node": "n1", "fails": true}""");

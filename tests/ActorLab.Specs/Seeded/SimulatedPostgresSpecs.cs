@@ -4,7 +4,7 @@ using ActorLab.Specs.Processes;
 namespace ActorLab.Specs.Seeded;
 
 /// <summary>The shop's back office on the lab's own PostgreSQL: EF Core, a journal with its queries, and a set-up step.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Weekly")]
 public sealed class SimulatedPostgresSpecs : IDisposable
 {
     private static readonly string[] BackOffice = ["--app", Apps.Example("shop-database.cs"), "--store", "postgres"];
@@ -18,7 +18,6 @@ public sealed class SimulatedPostgresSpecs : IDisposable
         await _here.Lab(0, ["simulate", .. BackOffice, "--runs=4", "--time=6s", "--faults=database=8s", "--threads=1"]));
 
     [PostgresFact]
-    [Trait("Tier", "Weekly")]
     public async Task The_same_description_finds_a_retry_after_a_lost_answer_on_processes()
     {
         await File.WriteAllTextAsync(
@@ -32,7 +31,6 @@ public sealed class SimulatedPostgresSpecs : IDisposable
     [InlineData("simulate", "--faults=database.lost")]
     [InlineData("test", "--faults=database")]
     [InlineData("simulate", "--sql=schema.sql")]
-    [Trait("Tier", "Weekly")]
     public async Task Without_the_server_its_switches_are_refused(string command, string option) =>
         Assert.Contains("use --store postgres", await _here.Lab(2, command, "--app", Apps.Plain, option), StringComparison.Ordinal);
 

@@ -38,6 +38,7 @@ public sealed class StorySpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_message_to_a_running_router_is_sent_once_and_arrives()
     {
         var story = await TraceOf("Routers");
@@ -105,6 +106,7 @@ public sealed class StorySpecs : IDisposable
         Spill(1, ["simulate", "--app", $"{Apps.Stories}#SpillsBriefly", .. Short]);
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public Task Nor_has_one_of_a_test_method() => Spill(1, ["simulate", "--app", Apps.Stories, "--test=Spiller.Fails"]);
 
     [Theory]

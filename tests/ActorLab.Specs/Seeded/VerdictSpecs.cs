@@ -35,6 +35,7 @@ public sealed class VerdictSpecs : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task Nodes_that_each_are_their_own_first_seed_node_are_undecided_under_the_labs_seed_nodes() => Assert.Matches(
         @"One First Seed Node: n\d and n\d each begin",
         await _here.Lab(3, "simulate", "--app", App, "--arg=seeds", "--arg=self-first", "--faults=none", "--time=2s"));
@@ -48,6 +49,7 @@ public sealed class VerdictSpecs : IDisposable
         await _here.Lab(0, "simulate", "--app", App, "--arg=seeds", $"--arg={list}", "--runs=3");
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_program_whose_Asks_time_out_is_undecided_under_the_default_faults() =>
         Assert.Matches(Unanswered, await _here.Lab(3, "simulate", "--app", App, "--arg=times-out"));
 
@@ -147,6 +149,7 @@ public sealed class VerdictSpecs : IDisposable
             "--settings=akka.persistence.journal.plugin=own", $"--settings=own.class=\"Akka.Persistence.{journal}, Absent\"");
 
     [Fact]
+    [Trait("Tier", "Weekly")]
     public async Task A_final_check_that_fails_only_briefly_holds() =>
         await Run(0, "simulate", "BriefFailure", "--faults=none", "--time=2s");
 

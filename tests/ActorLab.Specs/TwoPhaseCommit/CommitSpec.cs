@@ -42,6 +42,7 @@ public sealed class CommitSpec(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    [Trait("Tier", "Weekly")]
     public async Task Nodes_that_crash_and_links_that_are_cut_under_load_make_no_money_and_lose_none()
     {
         await using var spec = await Start();
