@@ -3,6 +3,7 @@ using ActorLab.Agent;
 using ActorLab.BrowserCluster;
 using ActorLab.Core;
 using ActorLab.Inspection;
+using ActorLab.Workbench;
 
 namespace ActorLab.Tests.Playground.Goals;
 
@@ -34,6 +35,10 @@ internal sealed record AkkaSeen(ClusterMoment Start, ClusterMoment Now)
     public bool Had<TFault>() => Now.Recorded.Skip(Start.Recorded.Count).Any(fault => fault.Action is TFault);
 
     public IEnumerable<HeldValue> Values(string part) => Now.Akka.Values!.Where(value => value.Part == part);
+
+    /// <summary>Whether a command has answered with this line.</summary>
+    public bool HasPrinted(string line) => Moments.SelectMany(moment => moment.Answered.Prepend(moment.Reply))
+        .Any(reply => reply?.Outputs.SelectMany(Observation.LinesOf).Contains(line) == true);
 
     /// <summary>What has happened to messages of one class, or with a null to actors.</summary>
     public IEnumerable<MessageStep> Steps(HopEvent what, string? message = null) =>

@@ -8,7 +8,10 @@ internal sealed record GoalStatement(string Step, Func<object, bool> IsShown, Fu
 {
     /// <summary>By lesson.</summary>
     public static Dictionary<string, GoalStatement[]> All { get; } = new(
-        [.. ConsensusGoals.All, .. StoreGoals.All, .. OrderGoals.All, .. TrustGoals.All, .. BankGoals.All, .. ProgramGoals.All]);
+    [
+        .. ConsensusGoals.All, .. AgreementGoals.All, .. StoreGoals.All, .. ReplicationGoals.All, .. OrderGoals.All, .. TrustGoals.All,
+        .. BankGoals.All, .. ProgramGoals.All,
+    ]);
 
     /// <summary>Of a goal that lets the reader edit: other edits than its solution's, each as an old and a new text.</summary>
     public (string Old, string New)[] Edits { get; init; } = [];

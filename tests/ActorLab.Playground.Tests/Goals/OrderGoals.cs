@@ -1,6 +1,8 @@
+using ActorLab.Algorithms.Broadcast;
 using ActorLab.Algorithms.ChandyLamport;
 using ActorLab.Algorithms.CommitWait;
 using ActorLab.Algorithms.Hybrid;
+using ActorLab.Algorithms.Leases;
 using ActorLab.Algorithms.Mutex;
 using ActorLab.Playground;
 using static ActorLab.Tests.Playground.Goals.GoalStatement;
@@ -45,6 +47,22 @@ internal static class OrderGoals
                 is var numbers && !numbers.SequenceEqual(numbers.Order()), seen => NumberOf(seen, "n3") == 1),
             Roles("Five running nodes", seen => !seen.IsDown("n2") && Process(seen, "n2").Phase == Phase.Inside),
         ],
+        ["permission-locks"] =
+        [
+            Roles("Without the tie-break", seen => !seen.UnderWay<object>().Any()
+                && seen.All<MutexState>().TrueForAll(one => one.Disk.Phase == Phase.Waiting && !one.Disk.Requests.Defers().IsEmpty),
+                seen => seen.All<MutexState>().TrueForAll(one => one.Disk.Requests.Number() == 1)),
+        ],
+        ["leases"] =
+        [
+            Roles("Check, then write", seen => WritesOf(seen) is [("n3", true), ("n2", true)]),
+            Roles("Fencing", seen => WritesOf(seen) is [("n3", true), ("n2", false)],
+                seen => seen.Since(then => WritesOf(then).Count == 2 && then.At<LockClientState>("n2").IsHolding) is not null),
+        ],
+        ["broadcasts"] =
+        [
+            Roles("FIFO", seen => DeliveredBy(seen, "n2") is ["a", "b"] && DeliveredBy(seen, "n3") is ["b", ..]),
+        ],
         ["chandy-lamport"] =
         [
             Roles("Does it add up?", seen => IsComplete(seen) && Recorded(seen) < 4),
@@ -82,6 +100,12 @@ internal static class OrderGoals
 
     private static bool IsSecondRequest(RolesSeen seen, Core.Happening turn) =>
         turn == seen.Turns.Last(one => one.Sent<MutexMessage.Request>() is not null);
+
+    private static List<(string Writer, bool IsAccepted)> WritesOf(RolesSeen seen) =>
+        [.. seen.At<FileState>("n1").Disk.Recent.Select(attempt => (attempt.Writer.Name, attempt.IsAccepted))];
+
+    private static List<string> DeliveredBy(RolesSeen seen, string node) =>
+        [.. seen.At<BroadcastState>(node).Disk.Recent.Select(BroadcastFigures.TextOf)];
 
     private static List<LocalSnapshot> Parts(RolesSeen seen) =>
         [.. seen.All<AccountState>().SelectMany(account => account.Disk.Parts.Values)];
