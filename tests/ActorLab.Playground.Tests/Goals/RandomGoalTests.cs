@@ -11,15 +11,17 @@ public sealed class RandomGoalTests(PageProcess process, ITestOutputHelper outpu
 {
     private static readonly Course Course = new(Page.Algorithms);
 
-    public static TheoryData<string> OnRoles => [.. WithGoals.Where(plan => !NeedsAkka(plan)).Select(plan => plan.Name)];
+    public static TheoryData<string> OnRoles => [.. Course.All.Where(plan => !NeedsAkka(plan)).Select(plan => plan.Name)];
 
-    public static TheoryData<string> OnAkka => [.. WithGoals.Where(NeedsAkka).Select(plan => plan.Name)];
+    public static TheoryData<string> OnAkka => [.. Course.All.Where(NeedsAkka).Select(plan => plan.Name)];
 
-    private static IEnumerable<LessonPlan> WithGoals => Course.All.Where(plan => plan.Steps.Any(step => step.Goal is not null));
+    [Fact]
+    public void Each_lesson_has_a_goal() =>
+        Assert.Empty(Course.All.Where(plan => plan.Steps.All(step => step.Goal is null)).Select(plan => plan.Name));
 
     [Fact]
     public void Each_goal_has_a_statement() => Assert.Equal(
-        WithGoals.SelectMany(plan => plan.Steps.Where(step => step.Goal is not null).Select(step => $"{plan.Name}: {step.Title}")).Order(),
+        Course.All.SelectMany(plan => plan.Steps.Where(step => step.Goal is not null).Select(step => $"{plan.Name}: {step.Title}")).Order(),
         GoalStatement.All.SelectMany(lesson => lesson.Value.Select(statement => $"{lesson.Key}: {statement.Step}")).Order());
 
     [Theory]

@@ -9,15 +9,14 @@ namespace ActorLab.Tests.Lab;
 public sealed partial class CourseTests
 {
     [Fact]
-    public void Every_file_is_a_lesson_that_has_a_goal_or_four_questions_and_checks_each_step()
+    public void Every_file_is_a_lesson_that_has_a_goal_and_checks_each_step()
     {
         var files = Directory.EnumerateFiles(Path.Combine(Repository.Root, "src"), "*.lesson", SearchOption.AllDirectories);
         var names = AlgorithmIndex.Course.Lessons.Select(lesson => lesson.Name);
         Assert.Equal(files.Select(Path.GetFileNameWithoutExtension).Order(), names.Order());
         Assert.All(names.Select(AlgorithmIndex.Course.Find), plan =>
         {
-            var questions = plan.Steps.Count(step => step.Prediction is not null);
-            Assert.True(questions >= 4 || plan.Steps.Any(step => step.Goal is not null), plan.Name);
+            Assert.True(plan.Steps.Any(step => step.Goal is not null), $"{plan.Name} has no goal that the reader reaches by hand.");
             Assert.All(plan.Steps, step => Assert.True(
                 step.Commands.Any(command => !command.See.IsEmpty) || step.Goal?.Got.IsEmpty == false, $"{plan.Name}: {step.Title}"));
         });
