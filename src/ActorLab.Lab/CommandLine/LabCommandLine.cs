@@ -160,10 +160,17 @@ public static class LabCommandLine
     }
 
     /// <summary>Building all algorithms takes a while. <c>up</c> names them only in its help.</summary>
-    private static ParseResult Parse(IReadOnlyList<string> arguments)
+    internal static ParseResult Parse(IReadOnlyList<string> arguments)
     {
         var none = new AlgorithmSet(() => []);
-        var words = ProgramSwitches.Fold(arguments);
+        IReadOnlyList<string> words = ProgramSwitches.Fold(arguments);
+
+        // A switch takes the next word as its value, even if that is --help.
+        if (words is [.., ['-', '-', _, ..], "--help" or "-h" or "-?"])
+        {
+            words = [.. words, "--help"];
+        }
+
         if (arguments[0] == SimulateModes.Name)
         {
             return new SimulateModes(AlgorithmIndex.Known).Parse(words);

@@ -60,7 +60,8 @@ internal static class UpCommand
         var command = new Command(
             "up",
             "Start the nodes as processes on loopback, supervise them, and open the console.\n"
-            + "In a terminal a pbm prompt opens, and its exit ends the lab; without one the lab runs until SIGTERM or Ctrl-C.");
+            + "In a terminal a pbm prompt opens, and its exit ends the lab. Piped commands take the prompt's place. "
+            + "With neither, the lab runs until SIGTERM or Ctrl-C.");
         command.AddAll(
         [
             Nodes, run, Store, Data, Port, TokenFile, Etcd, Detach, Fresh, Restart, Without, Record, Tls,

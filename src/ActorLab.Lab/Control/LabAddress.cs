@@ -43,6 +43,7 @@ internal sealed record LabAddress(int Port, string TokenFile)
     public static LabAddress In(string data)
     {
         var folder = Path.GetFullPath(data);
+        Launcher.RemoveTokenOfKilledLab(folder);
         return DataFolder.IsHeld(folder) && RunFile.Read(folder) is { Port: > 0 } run
             ? new LabAddress(run.Port, run.TokenFile)
             : throw new CommandFailed($"No lab is running in the folder {folder}. Start one with \"lab up\", or name its folder with --data or its port with --port.");

@@ -44,6 +44,8 @@ internal sealed class ApplicationLab : AkkaLab
 
     protected override FaultHosts FaultHost => FaultHosts.ApplicationProcesses;
 
+    protected override LinkSyntax[] LinkRules => [LinkSyntax.Drop, LinkSyntax.Delay];
+
     private NodeAdder Adder => new(_app, Parts.Supervisor, Parts.Setup, Parts.Folder, Parts.Faults, Starter);
 
     private BankProcesses Bank => new(_app, _users, Parts.Supervisor, Starter, Parts.Options.Shape);

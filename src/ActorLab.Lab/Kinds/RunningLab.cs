@@ -53,6 +53,9 @@ internal abstract class RunningLab : IAsyncDisposable
 
     protected abstract FaultHosts FaultHost { get; }
 
+    /// <summary>The kinds of rules that the links of these nodes can have.</summary>
+    protected virtual LinkSyntax[] LinkRules => LinkSyntax.All;
+
     protected ProcessFaults Processes =>
         new(Parts.Supervisor, Parts.Faults) { AwaitedStart = Start, ConfiguredClockBound = Parts.Limits.ClockUncertainty };
 
@@ -129,6 +132,7 @@ internal abstract class RunningLab : IAsyncDisposable
         new LinkPalette(Parts.Survey, Parts.Nodes, Parts.Faults, Network)
         {
             Summary = linkSummary,
+            Rules = LinkRules,
             ShowsDamagedFrames = showsDamagedFrames,
         }.Palette,
         new FaultPalette(Parts.Survey, Parts.Faults, Parts.Player, Parts.Striker, Parts.Options.Shape, RequirePossible).Palette,

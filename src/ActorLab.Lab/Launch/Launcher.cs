@@ -15,7 +15,7 @@ public static class Launcher
     internal const string ReadyMark = "#ready";
 
     /// <summary>Starts the lab, waits for its end, and takes everything down again.</summary>
-    /// <returns>The exit code: 0 when the lab was ready and was then ended by command, Ctrl-C or SIGTERM.</returns>
+    /// <returns>The exit code: 0 when the lab was ready and was then ended by command, Ctrl-C or SIGTERM; else a script's.</returns>
     /// <exception cref="BadInput">A taken port or folder.</exception>
     /// <exception cref="CommandFailed">The nodes did not start.</exception>
     public static async Task<int> Run(UpOptions options)
@@ -28,6 +28,7 @@ public static class Launcher
         Posix.KeepPrivate();
         using var signals = new StopSignals();
         var before = options.Fresh ? RunFile.Read(options.Data)?.LabId : null;
+        RemoveTokenOfKilledLab(options.Data);
         using var folder = DataFolder.Open(options.Data, options.Shape, options.Fresh);
         NodePlacement.RequireKept(folder, options.Machines?.Spread ?? false);
         Prepare(options.Postgres, before);
@@ -65,6 +66,17 @@ public static class Launcher
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new BadInput($"The lab's token cannot be written to {file} ({e.Message}): make room there, or name a file that holds a token with --token-file.");
+        }
+    }
+
+    /// <summary>A killed launcher could not delete its token. A newer file on that path belongs to the next lab on its port.</summary>
+    internal static void RemoveTokenOfKilledLab(string folder)
+    {
+        if (RunFile.Read(folder) is { State: not LabState.Stopped } run && !DataFolder.IsHeld(folder)
+            && run.TokenFile == LabToken.DefaultPath(run.Port)
+            && new FileInfo(run.TokenFile) is { Exists: true } token && token.LastWriteTime <= run.Started)
+        {
+            token.Delete();
         }
     }
 
@@ -130,15 +142,15 @@ public static class Launcher
             TellEnd(view, log, end, parts.Supervisor.Lives.OrderedCrash(end.Node), options.Restart);
         parts.Supervisor.Restarted += (_, sentence) => Tell(view, log, sentence, Tone.Warn);
         var upkeep = parts.KeepUp(signals.Token);
-        await Serve(view, console.Port, token.Text, took, lab, signals).ConfigureAwait(false);
+        var exit = await Serve(view, console.Port, token.Text, took, lab, signals).ConfigureAwait(false);
         signals.Stop();
         await upkeep.ConfigureAwait(false);
-        return ExitCode.Success;
+        return exit;
 
         Task OpenConsole() => console.Open(lab, token.Text, signals.Stop);
     }
 
-    private static async Task Serve(
+    private static async Task<int> Serve(
         ILaunchView view, int port, string token, TimeSpan took, RunningLab lab, StopSignals signals)
     {
         var parts = lab.Parts;
@@ -167,6 +179,7 @@ public static class Launcher
                 + $"etcdctl --endpoints {endpoints} put greeting hello");
         }
 
+        var address = new PbmAddress("127.0.0.1", port);
         if (view is TerminalView terminal)
         {
             view.Line("Try:", Tone.Dim);
@@ -176,11 +189,10 @@ public static class Launcher
             }
 
             view.Line($"{lab.LessonHint} help lists all commands, and exit ends the lab.".TrimStart(), Tone.Dim);
-            var address = new PbmAddress("127.0.0.1", port);
             terminal.Prompt = PbmPrompt.TextFor(address);
             await PbmPrompt.Run(address, token, signals.Token).ConfigureAwait(false);
             terminal.Prompt = "";
-            return;
+            return ExitCode.Success;
         }
 
         if (parts.Options.Background)
@@ -192,9 +204,14 @@ public static class Launcher
         else
         {
             view.Line($"Commands: pbm 127.0.0.1:{port} {lab.StatusCommand}. Ctrl-C, SIGTERM or lab down --port {port} ends the lab.");
+            if (await PipedScript.Run(address, token, signals.Token).ConfigureAwait(false) is { } exit)
+            {
+                return exit;
+            }
         }
 
         await Task.Delay(Timeout.Infinite, signals.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return ExitCode.Success;
     }
 
     /// <summary>The last line that it printed tells why, unless a signal from outside ended it.</summary>

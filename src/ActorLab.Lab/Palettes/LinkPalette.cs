@@ -11,12 +11,14 @@ internal sealed class LinkPalette(NodeSurvey survey, NodeClient client, FaultPla
     /// <summary>Says which messages the rules affect.</summary>
     public required string Summary { get; init; }
 
+    public LinkSyntax[] Rules { get; init; } = LinkSyntax.All;
+
     /// <summary>Whether <c>link show</c> counts the damaged frames that nodes refused.</summary>
     public bool ShowsDamagedFrames { get; init; } = true;
 
     public Palette Palette => new("link", Summary,
     [
-        .. LinkSyntax.All.Select(network.Adding),
+        .. Rules.Select(network.Adding),
         LinkSyntax.Show with { Handler = Show },
         network.Clear,
     ]);

@@ -27,7 +27,6 @@ internal sealed class SimulateModes
         """;
 
     private static readonly ArgumentArity OneOrMore = ArgumentArity.OneOrMore;
-    private static readonly string[] HelpWords = ["--help", "-h", "-?"];
 
     private readonly Argument<string> _scenarioName = new("name") { Arity = ArgumentArity.ZeroOrOne, Description = "The scenario" };
     private readonly Mode _scenario;
@@ -52,12 +51,6 @@ internal sealed class SimulateModes
     /// <exception cref="BadInput">It has a switch of another mode.</exception>
     public ParseResult Parse(IReadOnlyList<string> words)
     {
-        // A switch takes the next word as its value, even if that is --help.
-        if (words is [.., "--app" or "--test" or "--tests", var last] && HelpWords.Contains(last))
-        {
-            words = [.. words, last];
-        }
-
         var overview = ParseWith(Overview, words);
         var given = overview.CommandResult.Children.OfType<OptionResult>().Where(result => !result.Implicit)
             .Select(result => result.Option.Name).ToList();

@@ -64,7 +64,7 @@ public sealed class AppUpSpecs
         await lab.Succeeds("link delay 50ms --from n1");
         await lab.Shows("link show", @"l1 .* [1-9]\d*\n");
         await lab.Succeeds("link clear");
-        Assert.Equal(2, (await lab.Pbm("link duplicate")).Exit);
+        Assert.DoesNotContain("duplicate", await lab.Succeeds("help all"), StringComparison.Ordinal);
 
         await lab.Succeeds("partition one-way n3>n1");
         await lab.Shows("partition show", @"n3 +cut +ok +-");

@@ -69,6 +69,19 @@ public sealed class ProcessSpecs
         await lab.KillController();
 
         await lab.UntilNoNodeIsLeft();
+        Assert.Equal(ExitCode.Failed, (await LabProcess.RunToEnd(lab.Folder, "status")).Exit);
+        Assert.False(File.Exists(lab.Run.TokenFile), "the token is gone");
+    }
+
+    [Fact]
+    public async Task Piped_commands_run_and_the_lab_ends_with_their_exit_code()
+    {
+        using var here = new Seeded.Workplace();
+
+        var said = await here.Typing(
+            "raft put colour blue --timeout 30s\nraft get colour\nraft gett\n", ExitCode.BadInput, "up", "--nodes=1", "--port=0");
+
+        Assert.Matches("(?s)pbm> raft get colour\\s+blue.*Did you mean get", said);
     }
 
     [Theory]

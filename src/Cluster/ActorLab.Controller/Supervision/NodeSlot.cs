@@ -5,6 +5,9 @@ namespace ActorLab.Controller;
 /// <summary>One node's place in the supervisor: its present or last process, and how often it was started.</summary>
 internal sealed class NodeSlot(string name)
 {
+    /// <summary>A coordinated shutdown that ends the process exits with -1, which Unix reports as 255.</summary>
+    private static readonly int[] AkkasExitCodes = [-1, 255];
+
     private readonly Queue<DateTimeOffset> _restarts = new();
     private int _starts;
 
@@ -26,6 +29,9 @@ internal sealed class NodeSlot(string name)
 
     /// <summary>Set by the lab before it ends the present process on its own account.</summary>
     public NodeEnding? EndsBecause { get; set; }
+
+    /// <summary>The last process that was asked to go from the cluster.</summary>
+    public INodeProcess? Departed { get; set; }
 
     /// <summary>The number of the last process that must not be started again by itself.</summary>
     public int? RetiredStart { get; set; }
@@ -55,7 +61,8 @@ internal sealed class NodeSlot(string name)
     private NodeInfo Ended(INodeProcess process)
     {
         var because = EndsBecause ?? (process.EndExpected ? null : NodeProcess.DowningIn(process.LastLines));
-        var how = because?.Summary ?? NodeProcess.EndOf(process.Exited.Result);
+        var hasLeft = process == Departed && AkkasExitCodes.Contains(process.Exited.Result);
+        var how = because?.Summary ?? (hasLeft ? "left the cluster" : NodeProcess.EndOf(process.Exited.Result));
         return new NodeInfo(name, process.EndExpected && because is null ? NodeLife.Stopped : NodeLife.Failed, null, null, _starts, how)
         {
             Refused = process.Exited.Result == NodeProgram.Refused,

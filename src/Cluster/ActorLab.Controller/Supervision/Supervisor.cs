@@ -131,6 +131,7 @@ public sealed partial class Supervisor : IAsyncDisposable
             throw;
         }
 
+        SlotOf(node).Departed = process;
         return process.Exited;
     }
 

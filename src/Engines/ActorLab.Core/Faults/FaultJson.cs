@@ -19,6 +19,8 @@ public static class FaultJson
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
         AllowOutOfOrderMetadataProperties = true,
+        AllowTrailingCommas = true,
+        ReadCommentHandling = JsonCommentHandling.Skip,
         Converters =
         {
             new ByText<NodeId>(text => new NodeId(text)),
@@ -60,7 +62,7 @@ public static class FaultJson
     /// <summary>A fault of the schedule that does not say when it strikes; null where all do. Some time would be a guess.</summary>
     private static string? UntimedFault(string json)
     {
-        using var document = JsonDocument.Parse(json);
+        using var document = JsonDocument.Parse(json, JsonShape.SyntaxOf(Options));
         if (document.RootElement.ValueKind != JsonValueKind.Object)
         {
             return null;

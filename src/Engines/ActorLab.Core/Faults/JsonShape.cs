@@ -35,18 +35,22 @@ public static class JsonShape
     /// <summary>What is no JSON in a text, or has a field or a verb that its type does not know; null where all is known.</summary>
     public static string? Mistake(string json, Type type, JsonSerializerOptions options)
     {
-        if (SyntaxMistake(json) is { } mistake)
+        if (SyntaxMistake(json, SyntaxOf(options)) is { } mistake)
         {
             return mistake;
         }
 
         options.MakeReadOnly(populateMissingResolver: true);
-        using var document = JsonDocument.Parse(json);
+        using var document = JsonDocument.Parse(json, SyntaxOf(options));
         return Unknown(document.RootElement, type, options, "");
     }
 
+    /// <summary>The syntax that a serializer accepts.</summary>
+    internal static JsonDocumentOptions SyntaxOf(JsonSerializerOptions options) =>
+        new() { CommentHandling = options.ReadCommentHandling, AllowTrailingCommas = options.AllowTrailingCommas };
+
     /// <summary>Why a text is no JSON, with line and column; null where it is.</summary>
-    public static string? SyntaxMistake(string json)
+    public static string? SyntaxMistake(string json, JsonDocumentOptions syntax = default)
     {
         if (string.IsNullOrWhiteSpace(json))
         {
@@ -55,7 +59,7 @@ public static class JsonShape
 
         try
         {
-            using var document = JsonDocument.Parse(json);
+            using var document = JsonDocument.Parse(json, syntax);
             return null;
         }
         catch (JsonException error)

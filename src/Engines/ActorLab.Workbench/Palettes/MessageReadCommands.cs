@@ -60,7 +60,7 @@ public sealed class MessageReadCommands(IMessageHost host)
     [
         FaultSyntax.Reading(
             host.IsOfAkka ? "message list Deposit" : "message list n1", "Lists the last messages, each with its number.",
-            Parameter.Text("words", "only those that have all of these", 200).Optional(),
+            Parameter.Text("grep", "only those that have all of these words", 200).Optional(),
             Parameter.Choice("show", "what to list", ["own", "requests", "troubles", .. OnlyOfAkka("akka"), .. OnlyOfAkka("lives")])
                 .AsSwitch().Or("own"),
             Parameter.Integer("lines", "how many").Between(1, 1_000).AsSwitch().Or(20)) with { Handler = List },
@@ -82,7 +82,7 @@ public sealed class MessageReadCommands(IMessageHost host)
     {
         var which = Enum.Parse<WantedSteps>(c.Text("show"), ignoreCase: true);
         var (rows, remark, _) =
-            await host.List(c.TextOrNull("words") ?? "", which, (int)c.Integer("lines"), cancellationToken).ConfigureAwait(false);
+            await host.List(c.TextOrNull("grep") ?? "", which, (int)c.Integer("lines"), cancellationToken).ConfigureAwait(false);
         if (rows.Count == 0)
         {
             c.Line($"No message matches. {remark}".TrimEnd(), Tone.Dim);

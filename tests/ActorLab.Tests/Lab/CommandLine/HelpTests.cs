@@ -35,6 +35,16 @@ public sealed class HelpTests
         }
     });
 
+    [Theory]
+    [InlineData("test", "--app")]
+    [InlineData("up", "--data")]
+    public async Task Help_is_not_taken_for_the_value_of_a_switch(string command, string option)
+    {
+        var (exit, text, _) = await Said.By(command, option, "--help");
+
+        Assert.Equal((0, (await Helps.Value)[command]), (exit, text.ReplaceLineEndings("\n")));
+    }
+
     private static async Task<Dictionary<string, string>> ReadAll()
     {
         var helps = new Dictionary<string, string>();

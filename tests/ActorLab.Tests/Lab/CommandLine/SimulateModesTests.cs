@@ -18,7 +18,7 @@ public sealed class SimulateModesTests
     {
         using var help = new StringWriter();
         string[] words = ["simulate", .. mode.Split(' ', StringSplitOptions.RemoveEmptyEntries), "--help"];
-        await new SimulateModes(AlgorithmIndex.Known).Parse(words).InvokeAsync(new InvocationConfiguration { Output = help });
+        await LabCommandLine.Parse(words).InvokeAsync(new InvocationConfiguration { Output = help });
         Assert.Matches(has, help.ToString());
         Assert.DoesNotMatch(lacks, help.ToString());
     }
