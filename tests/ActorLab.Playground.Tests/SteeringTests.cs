@@ -12,6 +12,20 @@ public sealed class SteeringTests
     public static TheoryData<string> Algorithms() => [.. Page.Algorithms.All.Select(algorithm => algorithm.Name)];
 
     [Theory]
+    [InlineData("generals", "n1 is the commander, and orders attack; n4 is a traitor")]
+    [InlineData("generals", "n1 is the commander and a traitor: he says attack to n2, n3, and retreat to n4; lies to n4/general")]
+    [InlineData("signed-generals", "u is the commander, and orders retreat")]
+    [InlineData("ben-or", "n1's input is 0")]
+    public void Each_start_is_offered_in_words_of_its_own(string name, string words)
+    {
+        var starts = Page.Steer(name).Do("go", ("to", 0)).Play.List("offers").Select(offer => offer!["turn"]!.Text("why")).ToList();
+
+        Assert.Distinct(starts);
+        Assert.Contains(starts, start => start.Contains(words, StringComparison.Ordinal));
+        Assert.DoesNotContain(starts, start => start.Contains('=', StringComparison.Ordinal));
+    }
+
+    [Theory]
     [MemberData(nameof(Checkable))]
     [Trait("Tier", "Weekly")]
     public void Any_steps_give_a_run_that_its_link_opens_again(string name)

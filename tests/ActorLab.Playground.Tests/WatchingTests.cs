@@ -103,7 +103,11 @@ public sealed class WatchingTests
         var before = page.Scenario.ToJsonString();
         page.Do("back").Do("back").Type("node kill n2");
         Assert.Equal(2, page.Play.List("branches").Count);
-        Assert.Equal("""["n2","up","down"]""", page.Ask("compare", ("one", 0), ("other", 1))["differences"]![0]!.ToJsonString());
+        var comparison = page.Ask("compare", ("one", 0), ("other", 1));
+        Assert.Equal("""["n2","up","down"]""", comparison["differences"]![0]!.ToJsonString());
+        Assert.Contains(comparison.List("differences"), row => $"{row![1]}".StartsWith("leader, ", StringComparison.Ordinal));
+        Assert.InRange(comparison.List("differences").Count, 2, 6);
+        Assert.NotEmpty(comparison.List("details"));
         Assert.Equal(before, page.Do("branch", ("number", 0)).Scenario.ToJsonString());
     }
 

@@ -18,10 +18,32 @@ internal static class GeneralsLive
             BattleReport report => VerdictOf(report),
             _ => null,
         },
+        Why = WhyOf,
         Rate = 1,
         Explain = CampProperties.Explain,
         JudgesFrom = _ => true, // a camp's disk holds nothing that the properties read
     };
+
+    /// <summary>What a commander orders, and what a traitor chooses to say. A loyal lieutenant has no choice.</summary>
+    private static string? WhyOf(Happening turn)
+    {
+        var receivers = turn.Effects.OfType<Effect.Send>().Where(send => send.Message is GeneralsMessage)
+            .ToLookup(send => OrderIn((GeneralsMessage)send.Message), send => send.To.Node);
+        var orders = string.Join(", and ", receivers.Select(same => $"{same.Key} to {string.Join(", ", same)}"));
+        return (turn.Input, turn.After) switch
+        {
+            _ when receivers.Count == 0 => null,
+            (Input.Boot, GeneralState.Loyal) => $"is the commander, and orders {receivers.First().Key}",
+            (Input.Boot, GeneralState.Traitor) => $"is the commander and a traitor: he says {orders}",
+            (_, GeneralState.Traitor) => $"says {orders}",
+            _ => null,
+        };
+    }
+
+    private static string OrderIn(GeneralsMessage message) =>
+        message is GeneralsMessage.Signed signed && signed.Signatures.Count > signed.Path.Count
+            ? $"{signed.Order} with a signature too many"
+            : message.Saying.Order;
 
     private static Battle? LastOf(object state) => state is CampState { Over.IsEmpty: false } camp ? camp.Battles[camp.Over.Last] : null;
 

@@ -21,6 +21,7 @@ internal static class SnapshotFigures
         Facts = FactsOf,
         Card = CardOf,
         Layout = StageLayout.Ring,
+        NumberName = "snapshot",
         Groups = run => PastTheCut(run, NewestSnapshot(run, markerOf)),
         Arrows = run => RecordedInChannels(run, NewestSnapshot(run, markerOf)),
         Figures = run => [Cut(run, money, amountOf, markerOf)],

@@ -30,8 +30,14 @@ internal static class LessonShelf
             ["releasedSteps"] = JsonNode.Parse(File.ReadAllText(inputs.InRepository(ReleasedSteps)))![plan.Name]?.DeepClone(),
             ["levels"] = plan.Levels.ToJson(level => level.First),
             ["levelTitles"] = plan.Levels.Select(level => level.Title).ToJson(),
+            ["runsPrograms"] = course.NeedsPlayground(plan),
+            ["terms"] = string.Join(' ', TermsOf(plan)),
         };
     });
+
+    /// <summary>The terms that a lesson introduces, which it sets in bold. The search finds it by them.</summary>
+    private static IEnumerable<string> TermsOf(LessonPlan plan) => plan.Steps.SelectMany(step => new[] { step.Say, step.Why })
+        .SelectMany(text => text.Split("**").Where((_, place) => place % 2 == 1)).Distinct();
 
     /// <summary>Adds a file for each algorithm, which has its puzzles as lessons of one level, by their names.</summary>
     /// <param name="site">Has the solved puzzles.</param>

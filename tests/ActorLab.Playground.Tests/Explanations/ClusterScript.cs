@@ -42,6 +42,7 @@ internal sealed record ClusterScript(int Nodes, string Settings, int Seconds, pa
             if (run.Now != before)
             {
                 truth.Look(run.Now);
+                Note(run.Now.Answered.SelectMany(reply => reply.Outputs).Select(output => $"answers: {TextOf(output)}"));
                 Note(run.Now.News.Select(told => $"event: {told.Text}").Concat(TextsOf(run.Now).Except(TextsOf(before))));
             }
         }

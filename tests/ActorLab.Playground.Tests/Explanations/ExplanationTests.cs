@@ -134,8 +134,9 @@ public sealed class ExplanationTests(PageProcess cluster, ITestOutputHelper outp
     }
 
     [Fact]
-    public async Task An_account_can_have_any_letters() => Assert.DoesNotContain(
-        "refused", await Transcript(new(2, "", 13, new TypedLine(12, "bank deposit zoë 5"))), StringComparison.Ordinal);
+    public async Task An_account_can_have_any_letters() => Assert.Matches(
+        "answers: .*the new balance is 12",
+        await Transcript(new(2, "", 16, new(12, "bank deposit zoë 5"), new(14, "bank deposit zoë 7"))));
 
     [Fact]
     public Task Explanations_are_true_under_random_faults() => Sweep(first: 1, count: 15);

@@ -97,6 +97,13 @@ public sealed class AkkaSpecs
         var outages = await page.Locator(".comparison tr:has-text('Seconds of outage') td").AllTextContentsAsync();
         Assert.InRange((int)JsonNode.Parse(outages[0])!, 35, 50);
         Assert.InRange((int)JsonNode.Parse(outages[1])!, 8, 20);
+
+        await page.Keyboard.PressAsync("Escape");
+        await page.Press("Run");
+        await page.Shows("run-player[aria-busy=false] .results", "Keys that take effect");
+        await page.Press("Compare");
+        await page.Shows(".comparison table", "As it ran beforeAs it runs now");
+        await page.Shows(".comparison table", "stable-after20s5s");
         Assert.Empty(site.Errors);
     }
 

@@ -18,6 +18,12 @@ public sealed class FrontPageSpecs
         await page.Shows(".gallery .topic[href='#chain']", "Bitcoin");
         Assert.False(await page.IsVisibleAsync(".gallery .topic[href='#raft']"));
 
+        foreach (var term in new[] { "idempotent", "outbox" })
+        {
+            await page.FillAsync(".gallery input[type=search]", term);
+            await page.Shows(".gallery .entries a[href='#lesson/retries']");
+        }
+
         (string Address, string Opens)[] names =
         [
             ("bitcoin", "chain"), ("FLP", "first-come"), ("two-phase-commit", "commit"), ("Raft", "raft"),

@@ -16,6 +16,16 @@ internal static class Looks
           .filter(rule => rule.impact === "serious" || rule.impact === "critical").map(rule => `${rule.id}: ${rule.nodes[0].html}`)
         """;
 
+    private const string CoveredActors = """
+        () => [...document.querySelectorAll(".flight:not([data-message=current], [data-message=lost])")].flatMap(message => {
+          const { left, right, top, bottom } = message.getBoundingClientRect();
+          const isUnder = box => Math.min(right, box.right) - Math.max(left, box.left) > 1
+            && Math.min(bottom, box.bottom) - Math.max(top, box.top) > 1;
+          return [...document.querySelectorAll(".actor :is(.body, .label > *)")].filter(part => isUnder(part.getBoundingClientRect()))
+            .map(part => `${message.title} covers ${part.textContent}`);
+        })
+        """;
+
     private static readonly string Legibility =
         File.ReadAllText(Path.Combine(PageSpecs.Root, "tests", "ActorLab.Specs", "Playground", "legibility.js"));
 
@@ -28,6 +38,18 @@ internal static class Looks
             await page.EvaluateAsync(ThreeFrames).WaitAsync(LabProcess.StartLimit);
             var faults = await page.Locator("body").EvaluateAsync<string[]>(Legibility);
             Assert.True(faults.Length == 0, $"{await page.TitleAsync()} at {width}×{height}: {string.Join("; ", faults)}");
+        }
+    }
+
+    /// <summary>On a laptop, in an embed and on a phone, no message that waits is on top of an actor.</summary>
+    public static async Task ShowsAllActors(this IPage page)
+    {
+        foreach (var (width, height) in new[] { (390, 844), (760, 560), (1280, 800) })
+        {
+            await page.SetViewportSizeAsync(width, height);
+            await page.EvaluateAsync(ThreeFrames).WaitAsync(LabProcess.StartLimit);
+            var covered = await page.EvaluateAsync<string[]>(CoveredActors);
+            Assert.True(covered.Length == 0, $"{await page.TitleAsync()} at {width}×{height}: {string.Join("; ", covered)}");
         }
     }
 

@@ -178,6 +178,29 @@ public sealed partial class MessageSpecs(ITestOutputHelper output)
 
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
+    public async Task Ten_held_messages_cover_no_actor()
+    {
+        await using var site = await ServedSite.Start();
+        var page = await site.Open("#akka/paxos-actors");
+        await page.Shows("program-stage [data-message=held]");
+
+        foreach (var node in new[] { "n2", "n3", "n1", "n2" })
+        {
+            await page.FillAsync(".prompt input", $"client call propose --node {node}");
+            await page.PressAsync(".prompt input", "Enter");
+            await page.Shows(".done li:first-child", $"--node {node}");
+            await page.EvaluateAsync("""
+                () => { const { backend } = document.querySelector("run-player"); return backend.tryTo({ do: "next" }); }
+                """);
+        }
+
+        await page.Locator("[data-message=held]").Nth(9).WaitForAsync();
+        await page.ShowsAllActors();
+        Assert.Empty(site.Errors);
+    }
+
+    [ProgramFact("chromium", "chromium")]
+    [Trait("Tier", "Weekly")]
     public async Task Each_classic_is_broken_by_held_messages_and_its_fix_withstands_them()
     {
         await using var site = await ServedSite.Start();

@@ -16,7 +16,7 @@ public sealed class OwnLessonSpecs
     {
         await using var site = await ServedSite.Start();
         var teacher = await site.Open();
-        await Drop(teacher, "majority.lesson.txt", [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(Lesson)]);
+        await Drop(teacher, "majority.txt", [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(Lesson)]);
         await teacher.IsAtStep(1);
         await teacher.Visit("#");
         await teacher.Shows(".gallery");
@@ -35,6 +35,8 @@ public sealed class OwnLessonSpecs
         await page.Keyboard.PressAsync("PageUp");
         await page.IsAtStep(1);
         await page.TourUntil();
+        await page.EvaluateAsync("document.exitFullscreen()");
+        await page.Shows("body > header");
         Assert.Empty(site.Errors);
     }
 

@@ -42,7 +42,7 @@ public sealed class ClusterMoment : Moment<ClusterMoment>
     public string Name => NameOf(Time);
 
     /// <summary>That of the branch which ends here.</summary>
-    public string Title => Array.Find(Verdicts, verdict => verdict.IsBroken) is { } broken ? $"{Name}: {broken.Name} is broken" : Name;
+    public string Title => Array.Find(Verdicts, verdict => verdict.IsBroken) is { } broken ? $"{Name}: “{broken.Name}” is broken" : Name;
 
     public AkkaFrame Akka => _sight.Akka;
 

@@ -16,7 +16,7 @@ public static class RunComparison
         var same = StepsOf(left.Skip(shared)).Zip(StepsOf(right.Skip(shared)))
             .TakeWhile(pair => pair.First.Text == pair.Second.Text).ToList();
         var fork = same.Count > 0 ? same[^1].First.At : left[Math.Max(0, shared - 1)].Time;
-        return Comparison.Of(ClusterMoment.NameOf(fork), [SideOf(left), SideOf(right)], DifferencesOf(one, other));
+        return Comparison.Of(ClusterMoment.NameOf(fork), [SideOf(left), SideOf(right)], DifferencesOf(one, other), details: []);
 
         ComparedSide SideOf(List<ClusterMoment> path) => new(
             path[^1].Title,

@@ -16,18 +16,14 @@ public static class Comparison
     /// <param name="fork">The name of the last moment that they share.</param>
     /// <param name="sides">The two branches.</param>
     /// <param name="values">At their ends. Those that are equal are left out.</param>
-    public static JsonObject Of(string fork, ComparedSide[] sides, IEnumerable<Difference> values)
+    /// <param name="details">Further values, which the reader sees on request.</param>
+    public static JsonObject Of(string fork, ComparedSide[] sides, IEnumerable<Difference> values, IEnumerable<Difference> details) => new()
     {
-        var differences = values.Where(value => value.Before != value.After).ToList();
-        return new JsonObject
-        {
-            ["fork"] = fork,
-            ["sides"] = sides.ToJson(ToJson),
-            ["differences"] = differences.Take(MaxDifferences).ToJson(difference =>
-                new[] { difference.Path, difference.Before, difference.After }.ToJson(text => SafeText.Shorten(text, MaxText))),
-            ["moreDifferences"] = Math.Max(0, differences.Count - MaxDifferences),
-        };
-    }
+        ["fork"] = fork,
+        ["sides"] = sides.ToJson(ToJson),
+        ["differences"] = RowsOf(values),
+        ["details"] = RowsOf(details),
+    };
 
     internal static JsonObject Of(Run run, Moment one, Moment other)
     {
@@ -37,7 +33,20 @@ public static class Comparison
             RunFrames.TitleOf(run, path[^1]),
             path.Skip(shared).SelectMany(moment => moment.Scene.Told.Value)
                 .Select(turn => JsonNode.Parse(FrameJson.Of(SceneFrames.Bounded(turn))))));
-        return Of(SceneFrames.NameOf(run, paths[0][shared - 1]), sides, ValuesOf(run.Subject, one.Scene, other.Scene));
+        var fork = SceneFrames.NameOf(run, paths[0][shared - 1]);
+        return Of(fork, sides, MainValuesOf(run.Subject, one.Scene, other.Scene), DetailsOf(one.Scene, other.Scene));
+    }
+
+    private static JsonArray RowsOf(IEnumerable<Difference> values)
+    {
+        var rows = values.Where(value => value.Before != value.After).Select(value => new[] { value.Path, value.Before, value.After })
+            .ToList();
+        if (rows.Count > MaxDifferences)
+        {
+            rows = [.. rows.Take(MaxDifferences), [$"and {rows.Count - MaxDifferences} more", "", ""]];
+        }
+
+        return rows.ToJson(row => row.ToJson(text => SafeText.Shorten(text, MaxText)));
     }
 
     private static JsonObject ToJson(ComparedSide side)
@@ -51,15 +60,33 @@ public static class Comparison
         };
     }
 
-    private static IEnumerable<Difference> ValuesOf(Subject subject, Scene one, Scene other)
+    /// <summary>The verdicts, the faults in force, and what the stage shows of each actor.</summary>
+    private static IEnumerable<Difference> MainValuesOf(Subject subject, Scene one, Scene other) =>
+    [
+        .. one.Findings.Value.Concat(other.Findings.Value).Select(finding => finding.Name).Distinct()
+            .Select(name => new Difference(name, VerdictOn(name, one), VerdictOn(name, other))),
+        .. subject.Nodes.Select(node => new Difference($"{node}", LifeOf(node, one), LifeOf(node, other))),
+        new("cut links", CutsOf(one), CutsOf(other)),
+        .. one.Variables.Zip(other.Variables, (left, right) => new Difference(left.Name, left.Value, right.Value)),
+        .. one.States.Zip(other.States, (left, right) => new Difference($"{left.Address}", CardOf(subject, left), CardOf(subject, right))),
+    ];
+
+    private static IEnumerable<Difference> DetailsOf(Scene one, Scene other) =>
+    [
+        new("under way", FlightsOf(one), FlightsOf(other)),
+        .. from pair in one.States.Zip(other.States)
+           from field in Canonical.Changes(pair.First.State, pair.Second.State)
+           select field with { Path = $"{pair.First.Address} {field.Path}" },
+    ];
+
+    private static string VerdictOn(string property, Scene scene) =>
+        scene.Findings.Value.FirstOrDefault(finding => finding.Name == property)?.ToFrame().Verdict ?? "none";
+
+    private static string CardOf(Subject subject, RoleState role)
     {
-        var lives = subject.Nodes.Select(node => new Difference($"{node}", LifeOf(node, one), LifeOf(node, other)));
-        var variables = one.Variables.Zip(other.Variables, (left, right) => new Difference(left.Name, left.Value, right.Value));
-        var fields = from pair in one.States.Zip(other.States)
-                     from field in Canonical.Changes(pair.First.State, pair.Second.State)
-                     select field with { Path = $"{pair.First.Address} {field.Path}" };
-        Difference[] network = [new("cut links", CutsOf(one), CutsOf(other)), new("under way", FlightsOf(one), FlightsOf(other))];
-        return lives.Concat(variables).Concat(fields).Concat(network);
+        var state = ReliableLinks.RoleState(role.State);
+        var actor = Staging.ActorOf(subject.Scenario!.Illustration, subject.Form.Live, role.Address.Role, state, tally: null);
+        return string.Join(", ", actor.Fields.Select(field => $"{field.Name} {field.Text}".Trim()).Prepend(actor.Status).OfType<string>());
     }
 
     private static string LifeOf(NodeId node, Scene scene) =>

@@ -75,14 +75,17 @@ internal sealed class RunFrames(Run run, Outcomes? outcomes = null)
         if (run.Now.Number == 0 && offers.Count > 0)
         {
             return offers.Zip(
-                StepWords.OfStarts(offers.Select(offer => offer.Step.Value)),
-                (offer, words) => new OfferFrame(offer.Move, "start", offer.Move, new ToldTurn("", "Start", words, "", null)));
+                StartWords.SentencesOf(run.Subject, offers.ConvertAll(offer => offer.Step.Value)),
+                (offer, words) => new OfferFrame(offer.Move, "start", "start", new ToldTurn("", "The run starts", words, "", null))
+                {
+                    Prompt = "Choose how it starts",
+                });
         }
 
-        return offers.Select(offer => OfferOf(run.Subject, offer.Move, offer.Step.Value));
+        return offers.Select(offer => OfferOf(run, offer.Move, offer.Step.Value));
     }
 
-    private static OfferFrame OfferOf(Subject subject, string move, StoryStep step)
+    private static OfferFrame OfferOf(SteeredRun run, string move, StoryStep step)
     {
         var kind = step.Kind switch
         {
@@ -93,8 +96,9 @@ internal sealed class RunFrames(Run run, Outcomes? outcomes = null)
             _ => "step",
         };
         var about = step.Input is Input.Deliver letter ? $"{letter.Sender} {step.Where} {Canonical.Text(letter.Message)}" : step.Text;
-        var turn = SceneFrames.Bounded(StepWords.Of(subject, step));
+        var turn = SceneFrames.Bounded(StepWords.Of(run.Subject, step));
         var prompt = step.Input is Input.Expire expire ? $"Fire “{expire.Timer.Name}”" : turn.Request;
-        return new OfferFrame(move, kind, about, turn) { Prompt = prompt };
+        var flight = run.Now.Scene.Flights.FirstOrDefault(one => WorldScenes.CommandOn(one.From, one.To, one.Message, step) is not null);
+        return new OfferFrame(move, kind, about, turn) { Prompt = prompt, Flight = flight?.Id };
     }
 }

@@ -36,12 +36,6 @@ internal sealed class ModelGoal(ModelWalk walk, LessonStep step, List<(string Mo
 
     public static bool IsTorn(StoryStep step) => step.Torn is not null || step.Boots.Any(boot => boot.Torn is not null);
 
-    /// <summary>By the move of each step on offer, the message that it is about.</summary>
-    public Dictionary<string, long?> Offered(Map<string, string> values) => Allowed(values).ToDictionary(
-        offer => offer.Move,
-        offer => Run.Now.Scene.Flights
-            .FirstOrDefault(flight => WorldScenes.CommandOn(flight.From, flight.To, flight.Message, offer.Step.Value) is not null)?.Id);
-
     public GoalOutlook Ponder(LessonState state)
     {
         var made = Run.Now.Path().Skip(_start.Number + 1).Select(moment => moment.Move).ToList();

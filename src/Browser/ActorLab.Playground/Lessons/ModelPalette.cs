@@ -72,7 +72,7 @@ public sealed class ModelPalette(Func<string, AlgorithmSet> find) : ILessonStage
             else if (state.Step.IsForModel && _walk is { } walk)
             {
                 _goal = state.Attempt!.Moves.IsEmpty ? Reel.Unfilmed(() => Solve(state)) : _goal;
-                walk.Camera.Pose(_goal!.Offered(state.Values), note: _goal.IsAtStart ? "" : null);
+                walk.Camera.Pose([.. _goal!.Allowed(state.Values).Select(offer => offer.Move)], note: _goal.IsAtStart ? "" : null);
             }
         }
     }

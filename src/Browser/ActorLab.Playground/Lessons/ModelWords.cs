@@ -11,7 +11,7 @@ public static class ModelWords
 
     /// <summary>What can happen next, in the order of <see cref="SteeredRun.Offers"/>. Each sentence is followed by the move.</summary>
     public static List<string> OfOffers(SteeredRun run) => run.Now.Number == 0
-        ? StepWords.OfStarts(run.Offers.Select(offer => offer.Step.Value))
+        ? StartWords.FieldsOf([.. run.Offers.Select(offer => offer.Step.Value)])
         : [.. run.Offers.Select(offer => $"{Of(StepWords.Of(run.Subject, offer.Step.Value))} [{offer.Move}]")];
 
     /// <summary>All that the stage shows: actors, messages and verdicts.</summary>

@@ -14,9 +14,9 @@ public sealed class RunCamera(Reel reel, Run run, string source, Lock? gate = nu
     public void Shoot(string? note = null) => Add(ShotWeight.Essential, run.Now, note);
 
     /// <summary>Adds that moment, with these offers.</summary>
-    /// <param name="flights">By the move of each offer, the message that it is about.</param>
+    /// <param name="moves">Those of the offers.</param>
     /// <param name="note">It is shown instead of the last turn.</param>
-    public void Pose(Dictionary<string, long?> flights, string? note) => Add(ShotWeight.Essential, run.Now, note, flights);
+    public void Pose(HashSet<string> moves, string? note) => Add(ShotWeight.Essential, run.Now, note, moves);
 
     /// <summary>Adds that moment in case the step ends here.</summary>
     public void Conclude(bool tellsLastTurn) => Add(ShotWeight.Routine, run.Now, tellsLastTurn ? null : "");
@@ -40,10 +40,10 @@ public sealed class RunCamera(Reel reel, Run run, string source, Lock? gate = nu
         return messages.Count > 0 && messages.TrueForAll(run.Subject.Scenario!.Illustration.Hides);
     }
 
-    private void Add(ShotWeight weight, Moment moment, string? note, Dictionary<string, long?>? offered = null) =>
+    private void Add(ShotWeight weight, Moment moment, string? note, HashSet<string>? offered = null) =>
         reel.Add(weight, () => new Shot(source, FrameAt(moment, offered), note) { HasLostMessage = moment.Scene.HasLostMessage });
 
-    private Frame FrameAt(Moment moment, Dictionary<string, long?>? offered)
+    private Frame FrameAt(Moment moment, HashSet<string>? offered)
     {
         lock (_gate)
         {
@@ -53,8 +53,7 @@ public sealed class RunCamera(Reel reel, Run run, string source, Lock? gate = nu
                 run.Show(moment);
                 var frame = _frames.Now(drawsFigures: true);
                 var saved = new SavedRun(run.Setup, [[.. run.Stored(moment)]], 0, null).ToFrame();
-                var offers = offered is null ? null : frame.Play!.Offers!.Where(offer => offered.ContainsKey(offer.Move))
-                    .Select(offer => offer with { Flight = offered[offer.Move] }).ToArray();
+                var offers = offered is null ? null : frame.Play!.Offers!.Where(offer => offered.Contains(offer.Move)).ToArray();
                 return frame with { Events = [], Play = frame.Play! with { Saved = saved, Offers = offers } };
             }
             finally

@@ -39,20 +39,7 @@ internal static class StepWords
         };
     }
 
-    /// <summary>For each start, the values that set it apart from the others.</summary>
-    public static List<string> OfStarts(IEnumerable<StoryStep> starts)
-    {
-        var facts = starts.Select(start => start.Boots.SelectMany(FactsOf).ToList()).ToList();
-        var common = facts.Skip(1).Aggregate(facts[0].AsEnumerable(), (shared, start) => shared.Intersect(start).ToList()).ToHashSet();
-        return facts.ConvertAll(start => SafeText.Shorten(string.Join(", ", start.Where(fact => !common.Contains(fact))), MaxText));
-    }
-
-    private static IEnumerable<string> FactsOf(StoryStep boot) => boot.After is null
-        ? ChangesOf(boot)
-        : Canonical.ChangesWithoutBefore(null, boot.After).Select(field => $"{boot.Where.Node} {field.Path.Split('.')[^1]} = {field.After}")
-            .Concat(boot.Effects.OfType<Effect.Note>().Select(note => $"{boot.Where.Node} {note.Text}"));
-
-    private static IEnumerable<string> ChangesOf(StoryStep step) => step.Changed.Select(change => $"{change.Path} = {change.After}");
+    public static IEnumerable<string> ChangesOf(StoryStep step) => step.Changed.Select(change => $"{change.Path} = {change.After}");
 
     private static IEnumerable<string> TornBoots(StoryStep restart) => restart.Boots.Select(boot => boot.Torn).OfType<string>();
 

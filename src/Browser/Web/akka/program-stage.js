@@ -152,8 +152,7 @@ export class ProgramStage extends HTMLElement {
     /** @param {string} selector */
     const sizesOf = selector => [...this.#cast.querySelectorAll(selector)].map(element => this.#sizeOf(element)).filter(size => size.width > 0);
     const obstacles = new Floor(width, height, sizesOf(".residents :is(.body, .label > *)"));
-    const spared = this.#cast.classList.contains("small") ? ".actor:not(.aside)" : ".actor"; // Where room is short, a label may cover a bystander.
-    this.#floor = new Floor(width, height, sizesOf(`${spared} :is(.body, .label > *), .top > *, .divide > *`));
+    this.#floor = new Floor(width, height, sizesOf(".actor :is(.body, .label > *), .top > *, .divide > *"));
     /** @type {Map<string, Size | undefined>} */
     const ends = new Map();
     /** @param {string} address */
@@ -193,7 +192,8 @@ export class ProgramStage extends HTMLElement {
       const left = Math.max(-HOP_MS, this.#departures.get(hop.id) ?? 0);
       const isQueued = isPlain && hop.standing === "held" && !hop.moves.some(move => move.line.startsWith("message release"));
       const message = { key: { from: hop.from }, to: hop.to, name: hop.standing, label: isPlain ? hop.label : labelOf(hop), isLie: false, isQueued };
-      const played = { ...LOOKS[hop.standing], title: hop.standing === "held" ? `held: ${hop.text}` : hop.text, insists: hop.standing !== "delivered" };
+      const insists = hop.standing === "current" || hop.standing === "lost";
+      const played = { ...LOOKS[hop.standing], title: hop.standing === "held" ? `held: ${hop.text}` : hop.text, insists };
       if (isPlain && hop.standing === "current") played.rest = 1;
       if (isQueued) Object.assign(played, { ink: "warn unsent", rest: 0.25 });
       return { id: hop.id, left, due: left + HOP_MS, message, played };

@@ -18,5 +18,8 @@ export const number = value => value.toLocaleString("en", { maximumFractionDigit
 /** @type {(count: number, noun: string) => string} */
 export const counted = (count, noun) => `${number(count)} ${noun}${count === 1 ? "" : "s"}`;
 
+/** @param {string} name Of a check. One that is a sentence itself gets quotes, so that another sentence can speak of it. */
+export const checkName = name => name.split(/ (?=\p{Ll})/u).length > 2 ? `“${name}”` : name;
+
 /** @param {unknown} error */
 export const messageOf = error => error instanceof Error ? error.message : String(error);

@@ -82,12 +82,16 @@ function tableOf(sides, outcomes) {
     [...outcomes[0].results.keys()].map((name, place) => row(name, outcomes.map(outcome => [...outcome.results.values()][place]))));
 }
 
-/** @type {(saved: import("./types.js").Saved, edited: Setup, compiled?: import("./types.js").Compiled) => Promise<void>} */
-export async function openAkkaComparison({ setup, branches = [], branch = 0 }, edited, compiled) {
+/**
+ * @param {import("./types.js").Saved} saved Has the faults.
+ * @param {Record<string, Setup>} setups The two, by their titles.
+ * @param {import("./types.js").Compiled} [compiled]
+ */
+export async function openAkkaComparison({ branches = [], branch = 0 }, setups, compiled) {
   const moves = branches[branch] ?? [];
   const commands = moves.filter(move => move.includes(" "));
   const end = Math.max(...moves.map(timeOf), Math.max(0, ...commands.map(timeOf)) + SECONDS_AFTER_FAULTS * 1e6);
-  const sides = [new Side("As it runs now", setup), new Side("As edited", edited)];
+  const sides = Object.entries(setups).map(([title, setup]) => new Side(title, setup));
   const [leader, follower] = sides.map(side => side.backend);
   const faults = commands.map(move => `${move.replace(/^\S+ /, "")} at ${leader.nameOf(timeOf(move)) || "the start"}`).join("; ");
   const results = make("div", { class: "stack" });

@@ -1,6 +1,7 @@
 // <akka-puzzle> poses an application with a mistake. It is solved when all properties hold at the end of its fault schedule.
 import { openSheet } from "../base/dialogs.js";
 import { button, make, put } from "../base/dom.js";
+import { checkName } from "../base/words.js";
 import { pathOf } from "./akka-applications.js";
 import { keepProgress } from "./progress.js";
 
@@ -54,7 +55,7 @@ export class AkkaPuzzle extends HTMLElement {
       put(this.#result, make("b", {}, "Not solved: "), "the run did not get through all faults.");
     } else if (unmet) {
       const standing = unmet.verdict === "broken" ? "is broken" : "could not be checked";
-      put(this.#result, make("b", {}, "Not solved: "), `${unmet.name} ${standing}. Fix the code, and press Run.`);
+      put(this.#result, make("b", {}, "Not solved: "), `${checkName(unmet.name)} ${standing}. Fix the code, and press Run.`);
     } else {
       keepProgress(progress => { progress.puzzles = [...new Set([...progress.puzzles, name])]; });
       put(this.#result, make("b", {}, "Solved: "), "all properties hold under these faults. ", make("a", { href: "#puzzles/akka" }, "More puzzles"));

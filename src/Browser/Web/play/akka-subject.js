@@ -58,6 +58,8 @@ export class AkkaSubject {
   #application;
   /** Whether the next run is one that a link or the history has brought, and not a puzzle's own. */
   #hasBroughtRun = false;
+  /** @type {import("./types.js").Setup | undefined} What ran before the reader last ran other settings. */
+  #earlierSetup;
   #puzzle = new AkkaPuzzle();
   #settings;
 
@@ -68,7 +70,7 @@ export class AkkaSubject {
     this.view = viewWithAkka(backend);
     this.#settings = new AkkaSettings(backend, {
       run: (setup, keepsFaults) => this.#rerun(setup, keepsFaults),
-      compare: setup => backend.saved && openAkkaComparison(backend.saved, setup, backend.compiled),
+      compare: setup => this.#compare(setup),
     });
     /** @type {CodePanel} */
     this.code = new CodePanel(backend, {
@@ -122,6 +124,7 @@ export class AkkaSubject {
 
   reset() {
     this.backend.compiled = undefined;
+    this.#earlierSetup = undefined;
     this.#unfinished = undefined;
   }
 
@@ -275,6 +278,8 @@ export class AkkaSubject {
   /** @type {(setup: import("./types.js").Setup, keepsFaults: boolean) => Promise<boolean>} */
   async #rerun(setup, keepsFaults) {
     const saved = { ...keepsFaults && (this.#unfinished ?? this.#next), setup };
+    const running = this.backend.saved?.setup;
+    if (running && this.#settings.differsFrom(running)) this.#earlierSetup = running;
     const isCodeWaiting = !this.backend.frame && this.backend.isForOwnCode;
     this.backend.notice.tell();
     this.backend.pause();
@@ -284,6 +289,19 @@ export class AkkaSubject {
     this.#unfinished = undefined;
     put(this.#question);
     return true;
+  }
+
+  /** @param {import("./types.js").Setup} edited If it is what runs, it is compared with what ran before. */
+  #compare(edited) {
+    const { saved, compiled, notice } = this.backend;
+    if (!saved) return;
+    if (this.#settings.differsFrom(saved.setup)) {
+      openAkkaComparison(saved, { "As it runs now": saved.setup, "As edited": edited }, compiled);
+    } else if (this.#earlierSetup) {
+      openAkkaComparison(saved, { "As it ran before": this.#earlierSetup, "As it runs now": saved.setup }, compiled);
+    } else {
+      notice.tell("These are the settings that run now. Change one, and press Compare again.");
+    }
   }
 
   #hurry() {

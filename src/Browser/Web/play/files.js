@@ -60,9 +60,9 @@ export function runFileIn([first, ...others]) {
   return others.length === 0 && first instanceof File && !first.webkitRelativePath && isRun ? first : undefined;
 }
 
-/** @param {Brought[]} items Gives the file, if they are one lesson. Windows' editor adds its own ending. */
+/** @param {Brought[]} items Gives the file, if they are one lesson. Editors like to save one as .txt. */
 export const lessonFileIn = ([first, ...others]) =>
-  others.length === 0 && first instanceof File && /\.lesson(\.txt)?$/i.test(first.name) ? first : undefined;
+  others.length === 0 && first instanceof File && /\.(lesson|txt)$/i.test(first.name) ? first : undefined;
 
 /**
  * It uses an engine of its own: a file that is refused must leave the open run and its code as they are.

@@ -57,16 +57,17 @@ function cardOf(topic, progress) {
 
 /**
  * @param {string} href
- * @param {{name: string, summary: string}} item
+ * @param {{name: string, summary: string, keywords?: unknown[]}} item
  */
-const rowOf = (href, { name, summary }) => entry([href, name, summary], make("a", { href }, make("h3", {}, name), make("p", {}, summary)));
+const rowOf = (href, { name, summary, keywords }) =>
+  entry([href, name, summary, keywords], make("a", { href }, make("h3", {}, name), make("p", {}, summary)));
 
 /** @param {boolean} isLock */
 const modelRows = isLock => index.models.filter(model => model.isLock === isLock).map(model => rowOf(`#${model.name}`, model));
 
 /** @param {Progress} progress */
-const lessonRows = progress => index.lessons.map(({ name, title, steps }, place) =>
-  rowOf(`#lesson/${name}`, { name: `${place + 1}. ${title}`, summary: placeIn(name, progress) ?? `${steps} steps` }));
+const lessonRows = progress => index.lessons.map(({ name, title, steps, levelTitles, terms }, place) => rowOf(`#lesson/${name}`,
+  { name: `${place + 1}. ${title}`, summary: placeIn(name, progress) ?? `${steps} steps`, keywords: [levelTitles, terms] }));
 
 /**
  * @param {"topics" | "entries"} kind

@@ -1,5 +1,5 @@
 // A run as the text of a bug report, in Markdown.
-import { seconds } from "../base/words.js";
+import { checkName, seconds } from "../base/words.js";
 import { AKKA, index } from "./site.js";
 import { withoutRemoved } from "./work.js";
 
@@ -20,7 +20,7 @@ function fenced(text, language = "text") {
 function troublesOf({ frame, scenario }) {
   const verdicts = scenario?.verdicts ?? [];
   const found = [
-    ...verdicts.filter(({ verdict }) => verdict === "broken").map(({ name, sentence }) => `${name} is broken. ${sentence}`),
+    ...verdicts.filter(({ verdict }) => verdict === "broken").map(({ name, sentence }) => `${checkName(name)} is broken. ${sentence}`),
     ...verdicts.filter(({ verdict }) => verdict === "undecided").map(({ name, sentence }) => `${name} is undecided. ${sentence}`),
     ...scenario?.parts.flatMap(({ node, trouble }) => trouble ? [`${node}: ${trouble}`] : []) ?? [],
     ...frame?.akka?.actors?.troubles.map(({ at, text }) => `At ${seconds(at)}: ${text}`) ?? [],

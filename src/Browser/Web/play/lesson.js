@@ -30,6 +30,10 @@ function toggleProjector() {
   (isOn ? document.documentElement.requestFullscreen() : document.exitFullscreen()).catch(() => {});
 }
 
+document.addEventListener("fullscreenchange", () => {
+  if (!document.fullscreenElement) document.body.classList.remove("projected");
+});
+
 export class Tour {
   element = make("section", { "class": "lesson level", "aria-label": "Lesson" });
   #words = make("div", { "class": "screen", "aria-live": "polite" });

@@ -1,7 +1,7 @@
 // <topic-tabs> names the open topic in the header, and leads to its lesson, run, code and chapter.
 import { make, put } from "../base/dom.js";
-import { AKKA } from "./site.js";
-import { allTopics, chapterOf, puzzlesOf } from "./topics.js";
+import { AKKA, index } from "./site.js";
+import { allTopics, chapterOf, labelOf, puzzlesOf } from "./topics.js";
 
 export class TopicTabs extends HTMLElement {
   /** @type {import("./types.js").Topic | undefined} */
@@ -29,6 +29,10 @@ export class TopicTabs extends HTMLElement {
     const tab = (label, href) => href && make("a", { href, "aria-current": label === current && "page" }, label);
     this.#topic = topic;
     this.hidden = !topic && !codeOpener;
+    // A lesson on programs has its own code and runs, which are not those of its topic.
+    if (current === "Learn" && lesson && index.lessons.find(known => known.name === lesson)?.runsPrograms) {
+      return put(this, make("b", {}, labelOf(lesson)), tab("Learn", `#lesson/${lesson}`), tab("Read", chapterOf(lesson)));
+    }
     put(this, !topic ? codeOpener : [
       topic.name === AKKA && current === "Explore" ? undefined : make("b", {}, topic.title),
       tab("Learn", lesson ? `#lesson/${lesson}` : puzzlesOf(topic).length > 0 && `#puzzles/${topic.name}`),

@@ -25,7 +25,8 @@
  * @typedef {{akkaVersion: string, holders: Record<string, string>, algorithms: Algorithm[], models: Model[], exercises: {name: string, summary: string}[],
  *   chapters: {title: string, topics: Topic[]}[], paths: Path[], featured: Record<string, Record<string, string>>,
  *   course: {lesson: string, topic: string, chapter: string}[], readings: string[], programs: {name: string}[],
- *   lessons: {name: string, title: string, steps: number, releasedSteps?: number, levels: number[], levelTitles: string[]}[],
+ *   lessons: {name: string, title: string, steps: number, releasedSteps?: number, levels: number[], levelTitles: string[],
+ *     runsPrograms: boolean, terms: string}[],
  *   packs: Record<string, Pack>}} Index
  *   `featured` has the titles of puzzles, by topic and mutant. `readings` are the names that may follow #read/.
  * @typedef {{name: string, title: string, summary: string, lessons: string[], finale: {href: string, title: string}}} Path

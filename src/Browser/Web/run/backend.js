@@ -78,6 +78,9 @@ export class Backend {
   /** Holds the moment, so that it can be read. */
   pause() {}
 
+  /** @param {Promise<unknown>} _answer Lets time pass while a command waits for it. A sheet hides the controls that would. */
+  playUntil(_answer) {}
+
   /** @param {boolean} _isWanted A back end may leave out the figures while nobody looks at them. */
   wantFigures(_isWanted) {}
 

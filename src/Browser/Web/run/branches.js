@@ -8,19 +8,21 @@ import { outcomeOf } from "./steps.js";
 /** @typedef {{title: string, turns: import("./backend.js").Turn[], hasMore: boolean}} Side */
 
 /** @param {number} branch */
-const letterOf = branch => String.fromCharCode(65 + branch);
+export const letterOf = branch => String.fromCharCode(65 + branch);
 
 /**
- * @param {{fork: string, sides: Side[], differences: string[][], moreDifferences: number}} comparison
+ * @param {{fork: string, sides: Side[], differences: string[][], details: string[][]}} comparison
  * @param {string[]} letters What the two sides are called.
  */
-export function tableOf({ fork, sides, differences, moreDifferences }, letters) {
+export function tableOf({ fork, sides, differences, details }, letters) {
   /** @param {"th" | "td"} tag @param {string[]} cells */
   const row = (tag, cells) => make("tr", {}, cells.map(cell => make(tag, {}, cell)));
+  /** @param {string[][]} rows */
+  const table = rows => make("table", {}, row("th", ["", ...letters]), rows.map(cells => row("td", cells)));
   return [
     make("h3", {}, "What differs at their ends"),
-    differences.length === 0 ? make("p", {}, "Nothing.") : make("table", {}, row("th", ["", ...letters]), differences.map(cells => row("td", cells))),
-    moreDifferences > 0 && make("p", { class: "hint" }, `And ${moreDifferences} more.`),
+    differences.length > 0 ? table(differences) : make("p", {}, details.length > 0 ? "Only details." : "Nothing."),
+    details.length > 0 && make("details", {}, make("summary", {}, "Messages under way, and all fields"), table(details)),
     make("h3", {}, `Their steps after ${fork}`),
     make("div", { class: "sides" }, sides.map(({ title, turns, hasMore }, i) => make("div", {}, make("b", {}, `${letters[i]}, to ${title}`),
       make("ol", {}, turns.map(turn => make("li", {}, turn.what, outcomeOf(turn))), hasMore && make("li", {}, "…"))))),

@@ -6,6 +6,7 @@ import { viewOf } from "../stage/view.js";
 import { openActorMenu } from "./actor-menu.js";
 import { isStandalone, isStarved } from "./akka-frames.js";
 import { openMessageMenu } from "./message-menu.js";
+import { chooseWay, waysOf } from "./ways.js";
 
 /** @typedef {import("./backend.js").Backend} Backend */
 
@@ -58,15 +59,13 @@ export class RunCluster extends HTMLElement {
     backend.frames.add(frame => this.#show(frame));
     onEvent(this, "message", (flight, pill) => {
       const isWaiting = backend.frame?.play?.offers && flight.commands?.includes("deliver");
+      const ways = backend.frame?.play?.offers?.filter(offer => offer.flight === flight.id && offer.kind === "step") ?? [];
       if (!isWaiting) openMessageMenu(backend, flight, pill);
+      else if (ways.length > 1) this.#choose(ways, pill);
       else if (!this.#isAboutToChange()) backend.commands.steer("deliver", { message: flight.id });
     });
     onEvent(this, "message-menu", (flight, pill) => openMessageMenu(backend, flight, pill));
-    onEvent(this, "take", move => {
-      if (this.#isAboutToChange()) return;
-      backend.pause();
-      backend.tryTo({ do: "take", move });
-    });
+    onEvent(this, "take", (move, prompt) => this.#choose(waysOf(backend.frame?.play?.offers ?? [], move), prompt));
     onEvent(this, "heal", () => this.#run("partition", "heal"));
     onEvent(this, "actor", (address, card) => openActorMenu(backend, address, card));
     onEvent(this, "sever", ({ links, groups }) => {
@@ -114,6 +113,13 @@ export class RunCluster extends HTMLElement {
       cuts.map(links => button(`${links.replace(">", " → ")} is cut ✕`, () => this.#run("partition", "heal", { links }))),
       frame.rules.map(({ id, text }) => button(`${shorten(text, 64)} ✕`, () => this.#run("link", "clear", { id }), { title: `Remove ${text}` })),
     ]);
+  }
+
+  /** @type {(ways: import("./frames.js").OfferFrame[], beside: Element) => void} */
+  #choose(ways, beside) {
+    if (this.#isAboutToChange()) return;
+    this.#backend.pause();
+    chooseWay(ways, beside, move => this.#backend.tryTo({ do: "take", move }));
   }
 
   /** Each step numbers the messages anew, so a click during a step could deliver another message than the one under it. */

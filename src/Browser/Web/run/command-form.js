@@ -40,7 +40,8 @@ function valueIn({ kind, mandatory }, input) {
  * @param {string} command
  * @param {import("./commands.js").Values} presets
  */
-export function formOf({ commands, frame }, palette, command, presets = {}) {
+export function formOf(backend, palette, command, presets = {}) {
+  const { commands, frame } = backend;
   const { description, example, parameters = [] } = commands.find(palette, command) ?? {};
   const inputs = parameters.map(parameter => inputOf(parameter, presets[parameter.name], frame?.nodes.map(node => node.name) ?? []));
   const values = () => Object.fromEntries(parameters.map((parameter, i) => [parameter.name, valueIn(parameter, inputs[i])]));
@@ -58,7 +59,9 @@ export function formOf({ commands, frame }, palette, command, presets = {}) {
     running = new AbortController();
     stop.hidden = false;
     put(printed);
-    await commands.run(palette, command, values(), { signal: running.signal, onOutput });
+    const answer = commands.run(palette, command, values(), { signal: running.signal, onOutput });
+    backend.playUntil(answer);
+    await answer;
     stop.hidden = true;
     printed.scrollIntoView({ block: "nearest" });
   }

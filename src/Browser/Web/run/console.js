@@ -1,6 +1,7 @@
 // <run-console> lists the commands of a run, however they were given, with their answers.
 import { button, make, put, update } from "../base/dom.js";
 import { shorten } from "../base/words.js";
+import { letterOf } from "./branches.js";
 import { openCommands } from "./command-sheet.js";
 import { elementsOf, textOf } from "./output.js";
 
@@ -16,23 +17,37 @@ export class RunConsole extends HTMLElement {
   constructor(backend) {
     super();
     this.append(this.head, this.#list);
-    backend.commands.started.add(command => this.#add(command));
+    backend.commands.started.add(command => this.#add(command, backend));
+    backend.frames.add(({ play }) => {
+      for (const origin of /** @type {NodeListOf<HTMLElement>} */ (this.#list.querySelectorAll("[data-branch]"))) {
+        origin.hidden = origin.dataset.branch === String(play?.branch);
+      }
+    });
   }
 
   clear() {
     put(this.#list);
   }
 
-  /** @param {import("./commands.js").Started} command A typed one shows all of its output, and any other its last line. */
-  #add({ line, isTyped, outputs }) {
+  /**
+   * @param {import("./commands.js").Started} command A typed one shows all of its output, and any other its last line.
+   * @param {import("./backend.js").Backend} backend While it shows another branch, the command names its own.
+   */
+  #add({ line, isTyped, outputs }, backend) {
     const mark = make("b", { class: "dim" }, "…");
+    const origin = make("span", { class: "hint", hidden: "" });
     const progress = make("p", { class: "hint" });
     const reply = make("div", { class: isTyped ? "output" : "hint" });
-    this.#list.prepend(make("li", {}, mark, " ", make("code", {}, `pbm ${shorten(line, MAX_TEXT)}`), reply, progress));
+    this.#list.prepend(make("li", {}, mark, " ", make("code", {}, `pbm ${shorten(line, MAX_TEXT)}`), origin, reply, progress));
     this.#list.children[MAX_LISTED]?.remove();
     this.#list.scrollTop = 0;
     outputs.add(output => {
       const text = output.error ?? [output.line ?? []].flat().map(textOf).join("");
+      const play = backend.frame?.play;
+      if (play && !origin.dataset.branch) {
+        origin.dataset.branch = String(play.branch);
+        put(origin, ` in branch ${letterOf(play.branch)}, at ${play.name}`);
+      }
       put(progress, output.progress);
       if (isTyped) reply.append(...elementsOf(output));
       else if (text) put(reply, shorten(text, MAX_TEXT));

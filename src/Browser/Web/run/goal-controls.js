@@ -4,6 +4,7 @@ import { button, make, put } from "../base/dom.js";
 import { headlineOf } from "./caption.js";
 import { pointAt } from "./spotlight.js";
 import { outcomeOf } from "./steps.js";
+import { chooseWay, waysOf } from "./ways.js";
 
 /**
  * @typedef {import("./frames.js").OfferFrame} Offer
@@ -44,7 +45,7 @@ export class GoalControls {
       "message": (flight, pill) => this.#chooseFate(flight, pill),
       "message-menu": (flight, pill) => this.#chooseFate(flight, pill),
       "actor": (address, card) => this.#chooseAt(address, card),
-      "take": move => backend.move?.(lineOf(move)),
+      "take": (move, prompt) => chooseWay(waysOf(this.#offers, move), prompt, chosen => backend.move?.(lineOf(chosen))),
     };
     // In the checker a click is one of its offers. On nodes, the stage's own menus give the commands.
     for (const [type, handle] of Object.entries(handlers)) {

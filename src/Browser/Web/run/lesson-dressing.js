@@ -81,7 +81,6 @@ function trimmed(scenario, hides) {
 /** @type {(lesson: Pick<import("./lesson-view.js").Lesson, "hidden" | "names" | "look">) => (shot: Shot) => Shot} */
 export function dressingFor({ hidden, names, look }) {
   const apart = look.find(part => part.startsWith("partition "))?.split(" ");
-  const rename = renamerOf(names);
   /** @param {string} part */
   const hides = part => hidden.includes(part);
   return shot => {
@@ -96,6 +95,8 @@ export function dressingFor({ hidden, names, look }) {
       scenarios: scenarios.map(scenario => trimmed(scenario, hides)),
       play: play && { ...play, variables: variables ?? [] },
     };
-    return reworded({ ...shot, frame }, text => rename(spelledOut(text.replace(NEXT_STEP, ""), scenarios[0]?.stage?.numberName)));
+    const numberName = scenarios[0]?.stage?.numberName;
+    const rename = renamerOf(names.map(([term, name]) => [spelledOut(term, numberName), name]));
+    return reworded({ ...shot, frame }, text => rename(spelledOut(text.replace(NEXT_STEP, ""), numberName)));
   };
 }

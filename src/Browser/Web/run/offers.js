@@ -1,6 +1,7 @@
 // <run-offers> lists what can happen next in a run that the reader steers: each message, timer and node, with all that may become of it.
 import { button, make, update } from "../base/dom.js";
 import { outcomeOf } from "./steps.js";
+import { wordsOfWay } from "./ways.js";
 
 /** @typedef {import("./frames.js").OfferFrame} Offer */
 
@@ -41,7 +42,7 @@ export class RunOffers extends HTMLElement {
     const torn = offers.filter(offer => offer.kind === "torn");
     const { turn } = ways[0] ?? offers[0];
     /** @param {Offer} offer */
-    const way = offer => this.#choice(offer, offer.turn.why || offer.turn.sends ? outcomeOf(offer.turn) : "→ nothing that shows", "way");
+    const way = offer => this.#choice(offer, wordsOfWay(offer), "way");
     return make("li", {},
       ways.length === 1
         ? this.#choice(ways[0], [turn.what, outcomeOf(turn)], "way")

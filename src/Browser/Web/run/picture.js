@@ -125,7 +125,10 @@ export function pictureOf(part, size) {
   const { x, y, width, height } = box;
   const paper = draw("rect", { x: x - 1, y: y - 1, width: width + 3, height: height + 3, ...paintOf("fill", backgroundColor) });
   const grey = draw("filter", { id: "grey" }, draw("feColorMatrix", { type: "saturate", values: 0 }));
-  return sheetOf(box, grey, paper, draw("g", { "font-family": fontFamily }, partsOf(part, part.getBoundingClientRect())));
+  document.body.classList.add("pictured"); // Hides the invitations to click.
+  const parts = partsOf(part, part.getBoundingClientRect());
+  document.body.classList.remove("pictured");
+  return sheetOf(box, grey, paper, draw("g", { "font-family": fontFamily }, parts));
 }
 
 /** @param {Element} part */

@@ -49,6 +49,19 @@ export class PlayedBackend extends Backend {
     if (this.playback.isPlaying) this.playback.pause();
   }
 
+  /** @param {Promise<unknown>} answer */
+  async playUntil(answer) {
+    let isOver = false;
+    const stopWatching = this.frames.add(({ play }) => {
+      if (!play?.waiting.length || play.offers) return;
+      stopWatching();
+      this.playback.hurry(frame => isOver || !frame.play?.waiting.length);
+    });
+    await answer;
+    isOver = true;
+    stopWatching();
+  }
+
   /** @type {Backend["tryTo"]} */
   async tryTo(move, seconds) {
     try {

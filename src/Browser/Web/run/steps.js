@@ -7,7 +7,7 @@ const USUALLY_SHOWN = 3;
 /** @param {import("./backend.js").Turn} turn */
 export const outcomeOf = turn => [
   turn.why && [" → ", make("b", { class: turn.highlight && "marked" }, turn.why)],
-  turn.sends && make("span", { class: "dim" }, `; sends ${turn.sends}`),
+  turn.sends && make("span", { class: "dim" }, `${turn.why ? ";" : " →"} sends ${turn.sends}`),
 ];
 
 export class RunSteps extends HTMLElement {

@@ -1,5 +1,6 @@
 // <run-transport> plays, steps and goes back, along a time line with named events.
 import { button, make, onEvent, say } from "../base/dom.js";
+import { spelledOut } from "../stage/numbers.js";
 import { RunEvents } from "./events.js";
 
 const SPEEDS = { slow: 0.4, normal: 1, fast: 4, fastest: 1000 };
@@ -40,7 +41,8 @@ export class RunTransport extends HTMLElement {
   /** @param {import("./backend.js").Frame} frame */
   #show({ events, play }) {
     if (!play) return;
-    this.#events.show(events, 0, play.length);
+    const numberName = this.#backend.scenario?.stage?.numberName;
+    this.#events.show(events.map(event => ({ ...event, text: spelledOut(event.text, numberName) })), 0, play.length);
     this.#slider.max = String(play.length);
     if (this.#wanted === undefined) this.#slider.valueAsNumber = play.at;
     this.#slider.ariaValueText = play.name;

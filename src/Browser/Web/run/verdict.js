@@ -1,6 +1,7 @@
 // <run-verdict> is one line that opens. It says "holds" only for what has been judged up to a moment ago.
 // It raises the event "restart" when the reader wants a run that can be judged from its beginning.
 import { button, make, say, update } from "../base/dom.js";
+import { checkName } from "../base/words.js";
 import { openDiagram } from "./diagram-dialog.js";
 
 /** @typedef {NonNullable<import("./backend.js").ScenarioFrame["verdicts"]>[number]} Verdict */
@@ -12,7 +13,7 @@ const SIGNS = { broken: "✗", undecided: "?", holds: "✓", unchecked: "–" };
 function headlineOf([first, ...others], time) {
   const count = others.length + 1;
   switch (first?.verdict) {
-    case "broken": return count === 1 ? first.headline ?? `${first.name} is broken` : `${count} properties are broken`;
+    case "broken": return count === 1 ? first.headline ?? `${checkName(first.name)} is broken` : `${count} properties are broken`;
     case "undecided": return `${count === 1 ? `${first.name}: not` : "Not"} checked${time && ` since ${time}`}`;
     case "holds": return `Nothing has broken: ${count === 1 ? "1 property holds" : `${count} properties hold`}`;
     default: return "Not checked";

@@ -21,8 +21,15 @@ export function shapeOf({ layout, roles, actors }, width) {
   return layout === "Rows" || needed > width ? "rows" : "columns";
 }
 
-/** @type {(width: number) => string[]} The classes that size the actors, the largest first. A phone scrolls, so anything would fit there. */
-export const sizesFor = width => ["large", "medium", "small", "tiny"].slice(width < PHONE ? 2 : 0);
+/**
+ * @param {View} view
+ * @param {number} width
+ * @returns {string[]} The classes that size the actors, the largest first. A phone scrolls, so anything would fit there.
+ */
+export function sizesFor({ actors }, width) {
+  if (width >= PHONE) return ["large", "medium", "small", "tiny"];
+  return actors.some(actor => actor.log) ? ["tiny"] : ["small", "tiny"];
+}
 
 /**
  * @param {Element[]} items
@@ -38,7 +45,8 @@ function ringOf(items) {
 }
 
 /** @param {(() => void) | undefined} heal Undefined if the reader cannot end the partition. */
-export const divideOf = heal => make("div", { class: "divide" }, heal ? button("partition: click to heal", heal) : make("span", {}, "partition"));
+export const divideOf = heal => make("div", { class: "divide" },
+  heal ? button(["partition", make("span", { class: "invitation" }, ": click to heal")], heal) : make("span", {}, "partition"));
 
 /**
  * @param {View} view

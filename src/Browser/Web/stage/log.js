@@ -10,27 +10,34 @@ import { inkOf } from "./inks.js";
  */
 
 const MAX_ENTRIES = 8;
-const MIN_ENTRIES_WITH_LABELS = 4;
-/** In pixels: a cell with a label, and what the actors and their messages need beside the logs. */
+const MIN_ENTRIES_WITH_LABELS = 3;
+/** In pixels: a cell with a label, and what the actors and their messages need beside the logs. On a narrow stage they get a share. */
 const LABELLED_CELL = 72;
 const BESIDE_LOGS = 560;
+const MAX_SHARE_BESIDE = 0.68;
 
 /** @type {(log: Row, index: number) => import("./view.js").Cell | undefined} */
 const entryOf = (log, index) => log.cells[index - (log.first ?? 1)];
 
+/** @type {(shape: string, width: number) => number} The pixels that a log may take. In rows it has a line of its own. */
+function roomFor(shape, width) {
+  if (shape === "columns") return width - Math.min(BESIDE_LOGS, MAX_SHARE_BESIDE * width);
+  return shape === "rows" ? width - LABELLED_CELL / 2 : 0;
+}
+
 /**
  * @param {Actor[]} actors
- * @param {number} width What there is for the actors and their logs; 0 for cells without labels.
+ * @param {string} shape How the actors are arranged.
+ * @param {number} width Of the stage.
  * @returns {LogWindow} The newest entries, after the place where the logs part if that is older.
  */
-export function logWindowOf(actors, width) {
+export function logWindowOf(actors, shape, width) {
   const logs = actors.flatMap(actor => actor.log ?? []);
   const ends = logs.map(log => (log.first ?? 1) + log.cells.length - 1);
   const known = [...new Set(logs.flatMap(log => log.cells.map((_, i) => (log.first ?? 1) + i)))].sort((a, b) => a - b);
   const parting = known.find(index => new Set(logs.flatMap(log => entryOf(log, index)?.text || [])).size > 1);
-  const room = Math.min(MAX_ENTRIES, Math.floor((width - BESIDE_LOGS) / LABELLED_CELL));
-  const hasLabels = logs.some(log => log.cells.every(cell => cell.label))
-    && room >= MIN_ENTRIES_WITH_LABELS && room >= Math.min(MAX_ENTRIES, Math.max(...ends));
+  const room = Math.min(MAX_ENTRIES, Math.floor(roomFor(shape, width) / LABELLED_CELL));
+  const hasLabels = logs.some(log => log.cells.every(cell => cell.label)) && room >= MIN_ENTRIES_WITH_LABELS;
   const length = hasLabels ? room : MAX_ENTRIES;
   const from = Math.max(1, Math.max(...ends) - length + 1);
   const newest = Array.from({ length }, (_, i) => from + i);

@@ -19,6 +19,8 @@ import { spelledOut } from "./numbers.js";
 const DOT = { width: 12, height: 12 };
 const MAX_LABELS = 24;
 const MAX_LETTERS = 48;
+/** A dot that finds no room on its way stands at most this many dots aside. */
+const MAX_RINGS = 10;
 /** Where the first message that waits in a channel stands. The others queue behind it. */
 export const WAITING = 0.7;
 const SHIFTS = [0, -0.03, 0.03, -0.07, 0.07, -0.12, 0.12, -0.2, 0.2, -0.3, 0.3, -0.45, 0.45];
@@ -47,6 +49,16 @@ function* placesNear(curve, wanted, limit, { width, height }) {
     for (const part of SHIFTS.map(shift => wanted + shift).filter(shifted => shifted >= 0 && shifted <= limit)) {
       const { x, y } = along(curve, part);
       yield { x: x + dx, y: y + dy };
+    }
+  }
+}
+
+/** @param {import("./geometry.js").Point} centre Gives places around it, in ever wider rings. */
+function* placesAround({ x, y }) {
+  for (let ring = 1; ring <= MAX_RINGS; ring++) {
+    for (let place = 0; place < 6 * ring; place++) {
+      const angle = 2 * Math.PI * place / (6 * ring);
+      yield { x: x + ring * DOT.width * Math.cos(angle), y: y + ring * DOT.height * Math.sin(angle) };
     }
   }
 }
@@ -88,7 +100,7 @@ export class Messages {
    * @param {Floor} floor
    */
   place(now, floor) {
-    /** @type {Map<Curve, number>} */
+    /** @type {Map<string, number>} By link, how far along the next message may stand. */
     const ahead = new Map();
     const ofLabels = new Floor(floor.width, floor.height, []);
     let labels = 0;
@@ -97,13 +109,15 @@ export class Messages {
       pill.hidden = isAbsent || (Boolean(flight.played) && flight.message.label === "");
       wire.style.display = isAbsent ? "none" : "";
       if (pill.hidden) continue;
-      const limit = ahead.get(curve) ?? 1;
+      const link = `${flight.message.key.from}>${flight.message.to}`;
+      const limit = ahead.get(link) ?? 1;
       const wanted = Math.min(limit, progressOf(flight, now));
-      ahead.set(curve, Math.max(0.3, wanted - 0.05));
+      ahead.set(link, Math.max(0.3, wanted - 0.05));
       const roomy = labels++ < MAX_LABELS && (floor.take(placesNear(curve, wanted, limit, size), size)
         ?? (flight.played?.insists && ofLabels.take(placesNear(curve, wanted, limit, size), size)));
       if (roomy) for (const taken of [floor.taken, ofLabels.taken]) taken.push({ ...roomy, ...size });
-      const { x, y } = roomy || floor.take(placesNear(curve, wanted, limit, DOT), DOT) || along(curve, wanted);
+      const onWay = along(curve, wanted);
+      const { x, y } = roomy || floor.take(placesNear(curve, wanted, limit, DOT), DOT) || floor.take(placesAround(onWay), DOT) || onWay;
       pill.classList.toggle("dot", !roomy);
       pill.style.translate = `calc(${x}px - 50%) calc(${y}px - 50%)`;
     }

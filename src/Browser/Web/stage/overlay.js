@@ -40,12 +40,12 @@ export class Overlay {
   #prompt({ address, label, move }, placed, floor) {
     const actor = placed.find(known => known.address === address);
     if (!actor) return;
-    const take = () => this.labels.dispatchEvent(new CustomEvent("take", { bubbles: true, detail: move }));
     const attributes = { "class": "prompt-to", "aria-label": `${address}: ${label}`, "data-move": move };
+    const prompt = button(label, () => prompt.dispatchEvent(new CustomEvent("take", { bubbles: true, detail: move })), attributes);
     // Servers with logs stand in a column, and their messages need the room at its left.
     /** @param {{width: number, height: number}} size */
     const underWords = ({ width, height }) => actor.log ? [1, 1.4, 1.8].map(rows => ({ x: actor.x + (actor.width + width) / 2, y: actor.y + rows * height })) : [];
-    this.#place(button(label, take, attributes), floor,
+    this.#place(prompt, floor,
       size => [...underWords(size), ...beside(actor, size), ...beside(actor.whole, size), ...overAndUnder(actor.whole, size)]);
   }
 

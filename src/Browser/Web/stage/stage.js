@@ -124,7 +124,7 @@ export class ActorStage extends HTMLElement {
     this.#width ||= this.clientWidth;
     if (!view || !this.#width) return;
     const shape = this.#isByNode ? "nodes" : shapeOf(view, this.#width);
-    const style = { logWindow: logWindowOf(view.actors, shape === "columns" ? this.#width : 0), showsFields: this.#showsFields };
+    const style = { logWindow: logWindowOf(view.actors, shape, this.#width), showsFields: this.#showsFields };
     const heal = this.canHeal ? () => this.dispatchEvent(new CustomEvent("heal", { bubbles: true })) : undefined;
     const [hasForks, hasOutcomes] = [view.actors.some(actor => actor.branch), Boolean(view.outcomes)];
     update(this.#cast, [shape, view.sides, view.roles, view.actors.map(actor => actor.address), this.canHeal, hasForks, hasOutcomes], () => {
@@ -134,7 +134,7 @@ export class ActorStage extends HTMLElement {
     this.#forks.show(view.actors, this.#width);
     update(this.#outcomes, view.outcomes, () => view.outcomes && outcomesOf(view.outcomes));
     for (const actor of view.actors) drawActor(this.#cardOf(actor), actor, style);
-    this.#sizes = shrinkToFit(this, this.#cast, this.#sizes.length > 0 ? this.#sizes : sizesFor(this.#width));
+    this.#sizes = shrinkToFit(this, this.#cast, this.#sizes.length > 0 ? this.#sizes : sizesFor(view, this.#width));
     this.#measure(view);
     /** @type {(from: string, to: string) => import("./geometry.js").Curve | undefined} */
     const route = (from, to) => this.#route(from, to);

@@ -1,5 +1,6 @@
 // What the stage shows, read from a frame of any back end.
 import { shorten } from "../base/words.js";
+import { spelledOut } from "./numbers.js";
 
 const MAX_PROMPT = 28;
 
@@ -70,12 +71,16 @@ function actorsOf({ name, life }, part, roles) {
 
 /**
  * @param {import("../run/frames.js").OfferFrame[]} offers
- * @returns {View["prompts"]} The timers and operations among them. One that can go several ways is left to the list of steps.
+ * @param {Actor[]} actors A start is chosen at the first.
+ * @returns {View["prompts"]} The starts, timers and operations among them. The ways of one step share the button of the first.
  */
-function promptsIn(offers) {
-  const steps = offers.filter(({ kind }) => kind === "step");
-  return steps.filter(offer => steps.every(other => other === offer || other.about !== offer.about))
-    .flatMap(({ move, turn, prompt }) => prompt ? [{ address: turn.role, label: shorten(prompt, MAX_PROMPT), move }] : []);
+function promptsIn(offers, actors) {
+  const steps = offers.filter(({ kind }) => kind === "step" || kind === "start");
+  return steps.flatMap(({ move, about, turn, prompt }) => {
+    const ways = steps.filter(other => other.about === about);
+    if (!prompt || ways[0].move !== move) return [];
+    return [{ address: turn.role || actors[0]?.address, label: shorten(prompt, MAX_PROMPT) + (ways.length > 1 ? "…" : ""), move }];
+  });
 }
 
 /**
@@ -85,10 +90,12 @@ function promptsIn(offers) {
  */
 export function viewOf(cluster, scenario) {
   const { layout = "Automatic", roles = [], groups = [], arrows = [], outcomes, numberName } = scenario?.stage ?? {};
-  const actors = cluster.nodes.flatMap(node => actorsOf(node, scenario?.parts.find(part => part.node === node.name), roles));
+  const actors = cluster.nodes.flatMap(node => actorsOf(node, scenario?.parts.find(part => part.node === node.name), roles))
+    .map(actor => ({ ...actor, fields: actor.fields.map(field => ({ ...field, text: spelledOut(field.text, numberName) })) }));
   const present = actors.map(actor => actor.role);
   const sides = sidesOf(cluster);
   const cuts = cluster.cuts.filter(cut => sides.some(side => cut.split(">").every(node => side.includes(node))));
   const ordered = [...new Set([...roles, ...present])].filter(role => present.includes(role));
-  return { layout, roles: ordered, groups, arrows, outcomes, numberName, actors, sides, cuts, prompts: promptsIn(cluster.play?.offers ?? []) };
+  const prompts = promptsIn(cluster.play?.offers ?? [], actors);
+  return { layout, roles: ordered, groups, arrows, outcomes, numberName, actors, sides, cuts, prompts };
 }

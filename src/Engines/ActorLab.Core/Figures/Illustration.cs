@@ -41,8 +41,8 @@ public sealed record Illustration
     public bool ShowsOutcomes { get; init; }
 
     /// <summary>
-    /// The name for a number that a node has issued, such as <c>ballot</c>. The stage and its caption then spell <c>1.n2</c> out, as
-    /// <c>ballot 1 of n2</c>.
+    /// The name for a number that a node has issued, such as <c>ballot</c>. The stage and its caption then spell <c>1.n2</c> and
+    /// <c>n2#1</c> out, as <c>ballot 1 of n2</c>.
     /// </summary>
     public string? NumberName { get; init; }
 

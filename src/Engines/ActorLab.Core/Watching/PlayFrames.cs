@@ -45,10 +45,10 @@ public sealed record SourceLine(string File, int Number);
 /// <summary>A possible step. The page shows offers that are about the same message, timer or node together.</summary>
 public sealed record OfferFrame(string Move, string Kind, string About, ToldTurn Turn)
 {
-    /// <summary>The label of its button on the stage, if a timer or an operation starts it.</summary>
+    /// <summary>The label of its button on the stage, if it is a start, a timer or an operation.</summary>
     public string? Prompt { get; init; }
 
-    /// <summary>In a lesson: the id of the message that it is about.</summary>
+    /// <summary>The id of the message that it is about.</summary>
     public long? Flight { get; init; }
 }
 
