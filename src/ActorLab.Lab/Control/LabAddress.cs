@@ -43,10 +43,21 @@ internal sealed record LabAddress(int Port, string TokenFile)
     public static LabAddress In(string data)
     {
         var folder = Path.GetFullPath(data);
-        Launcher.RemoveTokenOfKilledLab(folder);
+        RemoveTokenOfKilledLab(folder);
         return DataFolder.IsHeld(folder) && RunFile.Read(folder) is { Port: > 0 } run
             ? new LabAddress(run.Port, run.TokenFile)
             : throw new CommandFailed($"No lab is running in the folder {folder}. Start one with \"lab up\", or name its folder with --data or its port with --port.");
+    }
+
+    /// <summary>A killed launcher could not delete its token. A newer file on that path belongs to the next lab on its port.</summary>
+    public static void RemoveTokenOfKilledLab(string folder)
+    {
+        if (RunFile.Read(folder) is { State: not LabState.Stopped } run && !DataFolder.IsHeld(folder)
+            && run.TokenFile == LabToken.DefaultPath(run.Port)
+            && new FileInfo(run.TokenFile) is { Exists: true } token && token.LastWriteTime <= run.Started)
+        {
+            token.Delete();
+        }
     }
 
     public Task<LabReport> Report(CancellationToken stopped) => Ask(stopped, async (http, token) =>

@@ -28,7 +28,7 @@ public static class Launcher
         Posix.KeepPrivate();
         using var signals = new StopSignals();
         var before = options.Fresh ? RunFile.Read(options.Data)?.LabId : null;
-        RemoveTokenOfKilledLab(options.Data);
+        LabAddress.RemoveTokenOfKilledLab(options.Data);
         using var folder = DataFolder.Open(options.Data, options.Shape, options.Fresh);
         NodePlacement.RequireKept(folder, options.Machines?.Spread ?? false);
         Prepare(options.Postgres, before);
@@ -66,17 +66,6 @@ public static class Launcher
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new BadInput($"The lab's token cannot be written to {file} ({e.Message}): make room there, or name a file that holds a token with --token-file.");
-        }
-    }
-
-    /// <summary>A killed launcher could not delete its token. A newer file on that path belongs to the next lab on its port.</summary>
-    internal static void RemoveTokenOfKilledLab(string folder)
-    {
-        if (RunFile.Read(folder) is { State: not LabState.Stopped } run && !DataFolder.IsHeld(folder)
-            && run.TokenFile == LabToken.DefaultPath(run.Port)
-            && new FileInfo(run.TokenFile) is { Exists: true } token && token.LastWriteTime <= run.Started)
-        {
-            token.Delete();
         }
     }
 

@@ -107,7 +107,7 @@ public sealed class CalmPageSpecs
         await page.Shows("actor-stage .outline", "a majority accepted v1");
         Assert.Equal(0, await page.Locator("actor-stage [data-part=promised]").CountAsync());
         await page.Press("Fields");
-        await page.Shows("[data-actor='n3/acceptor'] [data-part=promised]", "1.n1");
+        await page.Shows("[data-actor='n3/acceptor'] [data-part=promised]", "ballot 1 of n1");
         await page.ClickAsync(".flight[data-message=Accept]", new() { Button = MouseButton.Right });
         await page.Shows("dialog.menu", "Deliver it now");
         Assert.Empty(site.Errors);

@@ -19,7 +19,8 @@ public sealed partial class WebBundler(Func<string, string> read)
     public string Page(string title, string root, string policy) =>
         new StringBuilder(read("index.html")).Replace("{title}", title).Replace("{root}", root).Replace("{policy}", policy).ToString();
 
-    public string Style(string entry) => string.Concat(InOrder(entry).Select(file => Import().Replace(file.Value, "")));
+    public string Style(string entry) =>
+        string.Concat(InOrder(entry).Select(file => BlanksInStyle().Replace(Import().Replace(file.Value, ""), "")));
 
     public string Script(string entry)
     {
@@ -121,4 +122,8 @@ public sealed partial class WebBundler(Func<string, string> read)
 
     [GeneratedRegex(@"^ *(\n|//[^\n]*\n|/\*((?!\*/).)*\*/\n)?", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex IndentOrCommentLines();
+
+    /// <summary>Blanks and last semicolons, which mean nothing. No string in the style sheets has any of these signs.</summary>
+    [GeneratedRegex(@"(?<=[:;,{}>])\s+|\s+(?=[{}>])|;(?=\s*\})")]
+    private static partial Regex BlanksInStyle();
 }

@@ -42,7 +42,7 @@ public sealed class WebBundlerTests
     public void A_style_sheet_follows_those_that_it_imports()
     {
         var bundler = BundlerOf(("page/main.css", "@import \"../base/a.css\";\nb {}\n"), ("base/a.css", "/* gone */\na {}\n"));
-        Assert.Equal("a {}\nb {}\n", bundler.Style("page/main.css"));
+        Assert.Equal("a{}b{}", bundler.Style("page/main.css"));
     }
 
     [Fact]
