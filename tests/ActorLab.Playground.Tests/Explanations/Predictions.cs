@@ -50,13 +50,14 @@ internal sealed class Predictions(TruthScore score)
         {
             var node = plan.Groups["node"].Value;
             var downs = NamedFaults.In($"{plan.Groups["plan"]} {plan.Groups["rest"]}".Split(" downs ")[^1]);
+            var unnamed = Regex.Match(plan.Value, @" and (\d+) more") is { Success: true } more ? int.Parse(more.Groups[1].Value) : 0;
             var isLease = text.Contains("competes for the lease", StringComparison.Ordinal);
             var mayRace = text.Contains("It must be quick", StringComparison.Ordinal);
             var leaseDelay = LeaseDelay + (moment.Faults.Cuts.Any(Workbench.LeaseLinks.Has) ? LeaseTimeout : 0);
             return Of(plan, [node], AkkaEventKind.Decision, isLease ? leaseDelay : 0, told =>
                 (mayRace && told.Contains(ResolverSentences.Instability, StringComparison.Ordinal))
                 || (isLease && told.Contains("did not get the lease", StringComparison.Ordinal))
-                || DownedIn(told).SequenceEqual(downs));
+                || DownedIn(told).SkipLast(unnamed).SequenceEqual(downs));
         }
 
         if (Regex.Match(text, $@"the resolver downs all members {When} \(down-all") is { Success: true } unstable)

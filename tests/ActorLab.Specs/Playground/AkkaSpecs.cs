@@ -99,8 +99,8 @@ public sealed class AkkaSpecs
         Assert.InRange((int)JsonNode.Parse(outages[1])!, 8, 20);
 
         await page.Keyboard.PressAsync("Escape");
-        await page.Press("Run");
-        await page.Shows("run-player[aria-busy=false] .results", "Keys that take effect");
+        await page.ClickAsync("akka-settings .primary");
+        await page.WaitForFunctionAsync("() => document.querySelector('run-player').backend.saved?.setup.hocon.includes('= 5s')");
         await page.Press("Compare");
         await page.Shows(".comparison table", "As it ran beforeAs it runs now");
         await page.Shows(".comparison table", "stable-after20s5s");

@@ -26,6 +26,9 @@ public sealed class DroppedProgramSpecs
         var page = await site.Open();
         await page.ClickAsync(".begin a[href='#new']");
         await page.Shows(Output, "The total is 3.");
+        await page.Press("Save as spec");
+        await page.Shows("dialog pre", "The total is 3.");
+        await page.Keyboard.PressAsync("Escape");
         Assert.DoesNotContain("cluster", await page.InnerTextAsync("body"), StringComparison.OrdinalIgnoreCase);
 
         await page.ClickAsync(".editor .view-lines");

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace ActorLab.Playground;
 
@@ -36,8 +36,7 @@ public static class TestProjects
 
     /// <summary>Whether pasted files have tests, and nothing else that could start.</summary>
     public static bool AreOnlyTests(string[] sources) => Array.Exists(sources, text => Regex.IsMatch(text, @"\[(Xunit\.)?(Fact|Theory)\b"))
-        && !Array.Exists(sources, text => Regex.IsMatch(text, @"\bMain\s*\(")
-            || CSharpSyntaxTree.ParseText(text).GetRoot().ChildNodes().Any(node => node.IsKind(SyntaxKind.GlobalStatement)));
+        && !Array.Exists(sources, text => Regex.IsMatch(text, @"\bMain\s*\(") || HasTopLevelStatements(text));
 
     /// <summary>xunit's templates import its namespace, so a pasted file may lack that line.</summary>
     public static ProgramProject AsProgram(ProgramProject tests) => tests with
@@ -63,4 +62,11 @@ public static class TestProjects
         var modules = OfModules.Where(name => source.Contains(name, StringComparison.Ordinal));
         return ["Akka.TestKit", .. isVersion2 ? OfXunit2 : OfXunit3, .. modules];
     }
+
+    /// <summary>
+    /// The engine that runs a program uses this class without the compiler. A lambda over the compiler's types would keep all lambdas
+    /// of the class from loading there.
+    /// </summary>
+    private static bool HasTopLevelStatements(string text) =>
+        CSharpSyntaxTree.ParseText(text).GetRoot().ChildNodes().OfType<GlobalStatementSyntax>().Any();
 }
