@@ -154,7 +154,7 @@ public sealed class JudgeCommandTests : IDisposable
             StringComparison.Ordinal);
         Assert.Contains("To repeat: <code>lab judge linearizable h --model kv</code>", html, StringComparison.Ordinal);
         Assert.Contains("(lines 6 to 7)", html, StringComparison.Ordinal);
-        Assert.Contains(".names { position: sticky;", html, StringComparison.Ordinal);
+        Assert.Contains(".names{position:sticky;", html, StringComparison.Ordinal);
         Assert.All(new[] { "answered", "outcome unknown", "failed", "its answer fits no order", "where the prefix ends" },
             meaning => Assert.Contains($"</svg>{meaning}", html, StringComparison.Ordinal));
     }
