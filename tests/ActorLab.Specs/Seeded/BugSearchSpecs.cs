@@ -48,6 +48,15 @@ public sealed class BugSearchSpecs : IDisposable
         Assert.Contains("Step 5 expects \"still cut\" on n1. It was false.", await Simulate<CutAndHeal>(1), StringComparison.Ordinal);
 
     [Fact]
+    public async Task A_step_on_a_node_that_is_still_starting_is_undecided() => Assert.Matches(
+        "Step 3 expects \"it answers\" on n2. .* The step never ran",
+        await Simulate<AskedTooEarly>(3));
+
+    [Fact]
+    public async Task A_step_on_a_node_that_has_joined_again_can_fail() =>
+        Assert.Contains("Step 3 expects \"false\" on n2. It was false.", await Simulate<WrongAfterRestart>(1), StringComparison.Ordinal);
+
+    [Fact]
     public async Task On_processes_the_nodes_are_replaced_and_a_fresh_one_joins()
     {
         await File.WriteAllTextAsync(Path.Combine(_here.Folder, "plan.json"), """
@@ -76,6 +85,24 @@ public sealed class BugSearchSpecs : IDisposable
                 .Heal()
                 .Wait(TimeSpan.FromSeconds(10))
                 .Expect("n1", "still cut", node => Task.FromResult(!StateOf(node).Unreachable.IsEmpty));
+        }
+    }
+
+    private sealed class AskedTooEarly : ClusterApp
+    {
+        public AskedTooEarly()
+        {
+            Nodes<PlainApp.Program>(2);
+            Scenario().Kill("n2").Start("n2").Expect("n2", "it answers", _ => Task.FromResult(true));
+        }
+    }
+
+    private sealed class WrongAfterRestart : ClusterApp
+    {
+        public WrongAfterRestart()
+        {
+            Nodes<PlainApp.Program>(2);
+            Scenario().Kill("n2").Start("n2").Expect("n2", "false", _ => Task.FromResult(false), within: TimeSpan.FromMinutes(1));
         }
     }
 

@@ -17,6 +17,9 @@ public sealed class ScenarioPlayer(IRunNodes nodes, AppDemands demands)
     private static readonly TimeSpan StepLimit = TimeSpan.FromSeconds(4), SetUpLimit = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(2), Between = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>The nodes that a step has started, and that have not taken an operation since.</summary>
+    private readonly HashSet<NodeId> _starting = [];
+
     public RunFinding Finding { get; private set; } =
         new(Name, Basis.Clients, VerdictKind.Undecided, "The run ended before its last step.");
 
@@ -43,7 +46,10 @@ public sealed class ScenarioPlayer(IRunNodes nodes, AppDemands demands)
             if (await Take(step, target, stopped).ConfigureAwait(false) is { } why)
             {
                 var what = step.Kind == StepVerb.Ask ? $"asks {step.Nodes[0]}" : $"expects \"{step.Claim}\" on {step.Nodes[0]}";
-                Finding = Finding with { Verdict = VerdictKind.Violated, Sentence = $"Step {place + 1} {what}. {why}", At = TraceRing.Now };
+                var sentence = $"Step {place + 1} {what}. {why}";
+                Finding = _starting.Contains(new NodeId(step.Nodes[0]))
+                    ? Finding with { Sentence = $"{sentence} The step never ran, so give the node more time after its start." }
+                    : Finding with { Verdict = VerdictKind.Violated, Sentence = sentence, At = TraceRing.Now };
                 return;
             }
         }
@@ -68,6 +74,11 @@ public sealed class ScenarioPlayer(IRunNodes nodes, AppDemands demands)
             return why;
         }
 
+        if (step.Kind == StepVerb.Start)
+        {
+            _starting.Add(named[0]);
+        }
+
         await (step.Kind switch
         {
             StepVerb.Cut => target.Strike(new FaultAction.Cut(Partition.Split(nodes.Ids, [named, nodes.Ids.Except(named)])), stopped),
@@ -81,8 +92,21 @@ public sealed class ScenarioPlayer(IRunNodes nodes, AppDemands demands)
 
     private async Task<string?> Try(NodeId node, int code, TimeSpan limit, CancellationToken stopped)
     {
-        var request = new NodeRequest("operations", new OperationOrder(AppDemands.Step, "", "", code, limit), limit);
-        var answer = await nodes.TryAsk(node, request, stopped).ConfigureAwait(false);
+        if (_starting.Contains(node))
+        {
+            var membership = await Ask(OperationRunner.Membership, "member").ConfigureAwait(false);
+            if (membership.Status != NodeAnswer.Done)
+            {
+                return membership.Sentence;
+            }
+
+            _starting.Remove(node);
+        }
+
+        var answer = await Ask(AppDemands.Step, "").ConfigureAwait(false);
         return answer.Status != NodeAnswer.Done ? answer.Sentence : (bool?)answer.Body?["reply"] == false ? "It was false." : null;
+
+        Task<NodeAnswer> Ask(string workload, string operation) =>
+            nodes.TryAsk(node, new NodeRequest("operations", new OperationOrder(workload, operation, "", code, limit), limit), stopped);
     }
 }
