@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Diagnostics;
 using System.Security.Cryptography;
+using System.Text;
 using Akka.Actor;
 using Akka.Event;
 using Akka.Util;
@@ -30,6 +32,11 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
     [InlineData(typeof(KeptInSqlite), "KeptInSqlite.Answer opens a database in memory")]
     [InlineData(typeof(KeptInSqliteByBuilder), "KeptInSqliteByBuilder.Answer opens a database in memory")]
     [InlineData(typeof(Signs), "Signs.Answer uses a static value that every process draws at random")]
+    [InlineData(typeof(ChargesUnderInternedLock), "ChargesUnderInternedLock.Answer writes to a store under a lock")]
+    [InlineData(typeof(ChargesUnderStaticLock), "ChargesUnderStaticLock.Answer writes to a store under a lock")]
+    [InlineData(typeof(RegistersOnOneRole), "RegistersOnOneRole.Answer may set up Encoding on only some nodes")]
+    [InlineData(typeof(DrawsFromSeed), "The nodes n1, n2 have shared the static field DrawsFromSeed.Codes")]
+    [InlineData(typeof(VersionsByStopwatch), "The nodes n1, n2 have shared the static field VersionsByStopwatch.Clock")]
     public async Task What_only_one_process_has_in_common_leaves_the_spec_undecided(Type actor, string reason)
     {
         await using var spec = await LabSpec.Start(output, With(actor));
@@ -71,6 +78,7 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
 
     [Theory(Timeout = LabSpec.Limit)]
     [InlineData(typeof(SameInEveryProcess), "")]
+    [InlineData(typeof(SignsWithConfiguredKey), "")]
     [InlineData(typeof(HashOrderPrograms.Right), "")]
     [InlineData(typeof(OwnerByHash), "OwnerByHash.Answer")]
     [InlineData(typeof(SavesToInterface), "SavesToInterface.PostStop")]
@@ -167,6 +175,71 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
         private static readonly byte[] Key = RandomNumberGenerator.GetBytes(32);
 
         protected override object Answer(string name) => HMACSHA256.HashData(Key, "order 1"u8);
+    }
+
+    private sealed class ChargesUnderInternedLock : Answering
+    {
+        protected override object Answer(string name)
+        {
+            lock (string.Intern(name))
+            {
+                Stream.Null.WriteByte(1);
+                return name;
+            }
+        }
+    }
+
+    private sealed class ChargesUnderStaticLock : Answering
+    {
+        private static readonly Lock Gate = new();
+
+        protected override object Answer(string name)
+        {
+            lock (Gate)
+            {
+                Stream.Null.WriteByte(1);
+                return name;
+            }
+        }
+    }
+
+    private sealed class RegistersOnOneRole : Answering
+    {
+        protected override object Answer(string name)
+        {
+            if (Akka.Cluster.Cluster.Get(Context.System).SelfRoles.Contains("back-end"))
+            {
+                Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+            }
+
+            return name;
+        }
+    }
+
+    private sealed class DrawsFromSeed : Answering
+    {
+        private static readonly Random Codes = new(42);
+
+        protected override object Answer(string name) => Codes.Next();
+    }
+
+    private sealed class VersionsByStopwatch : Answering
+    {
+        private static readonly Stopwatch Clock = Stopwatch.StartNew();
+
+        protected override object Answer(string name) => Clock.ElapsedTicks;
+    }
+
+    private sealed class SignsWithConfiguredKey : Answering
+    {
+        private static readonly Lazy<byte[]> Key = new(() => [.. "configured"u8]);
+        private static readonly Stopwatch Uptime = Stopwatch.StartNew();
+
+        protected override object Answer(string name)
+        {
+            Context.GetLogger().Info("Up for {0}", Uptime.Elapsed);
+            return HMACSHA256.HashData(Key.Value, Encoding.UTF8.GetBytes(name));
+        }
     }
 
     private abstract class Counting : Answering

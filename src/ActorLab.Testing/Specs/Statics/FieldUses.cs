@@ -19,6 +19,16 @@ internal sealed partial class FieldUses(MethodBase[] methods)
 
     private static readonly string[] Removers = ["Remove", "TryRemove", "Dequeue", "TryDequeue", "Pop", "TryPop", "Take", "TryTake"];
 
+    /// <summary>Objects of these libraries, and of these types, keep state that <see cref="FieldContents"/> cannot read.</summary>
+    private static readonly string[] NamespacesWithHiddenState =
+        ["System.Threading.RateLimiting", "System.Threading.Tasks.Dataflow", "System.Reactive.Subjects"];
+
+    private static readonly string[] TypesWithHiddenState =
+    [
+        "Stopwatch", "MemoryStream", "DataTable", "DataSet", "Mutex", "AutoResetEvent", "ManualResetEvent", "ManualResetEventSlim",
+        "CountdownEvent", "Barrier", "CancellationTokenSource", "TaskCompletionSource", "TaskCompletionSource`1",
+    ];
+
     private readonly ILookup<MemberInfo?, Instruction> _uses =
         methods.SelectMany(Instruction.AllOf).Where(step => step.Member is not null).ToLookup(step => step.Member);
 
@@ -38,6 +48,9 @@ internal sealed partial class FieldUses(MethodBase[] methods)
 
     public IEnumerable<MethodBase> Methods => methods;
 
+    public static bool ReadsNodeIdentity(Instruction step) => step.Member?.DeclaringType == typeof(NodeId)
+        || step.Member?.Name is "get_SelfAddress" or "get_SelfUniqueAddress" or "get_SelfMember" or "get_SelfRoles" or "get_DefaultAddress";
+
     public IEnumerable<MethodBase> MethodsWith(FieldInfo field) => _uses[field].Select(step => step.Method);
 
     public IEnumerable<Instruction> Of(MemberInfo? member) => _uses[member];
@@ -47,7 +60,7 @@ internal sealed partial class FieldUses(MethodBase[] methods)
     public bool HoldsState(FieldInfo field) => UseOf(field).HasFlag(Use.Reads | Use.Changes);
 
     /// <summary>Whether it holds state that may come and go between two looks at its contents, as in a set of locks.</summary>
-    public bool HoldsPassingState(FieldInfo field) => IsSynchronizer(field.FieldType) || IsSetAndReset(field)
+    public bool HoldsPassingState(FieldInfo field) => HidesState(field) || IsSetAndReset(field)
         || (UseOf(field).HasFlag(Use.Reads | Use.Changes | Use.Removes) && !FieldContents.IsPerNode(field.FieldType));
 
     /// <summary>Whether it is a counter without a first value. Anything but zero in it then shows a change.</summary>
@@ -65,7 +78,7 @@ internal sealed partial class FieldUses(MethodBase[] methods)
         var fields = _uses.Select(use => use.Key).OfType<FieldInfo>().Where(field => ApplicationCode.Owns(field.DeclaringType)).ToList();
         var members = fields.Where(field => !field.IsStatic).ToLookup(field => field.DeclaringType!);
         return fields.FindAll(field => field.IsStatic && IsApplications(field)
-            && (HoldsState(field) || IsSynchronizer(field.FieldType) || MayHold(field.FieldType, [])));
+            && (HoldsState(field) || HidesState(field) || MayHold(field.FieldType, [])));
 
         bool MayHold(Type type, HashSet<Type> seen) => seen.Count < 1000 && seen.Add(type)
             && ((ApplicationCode.Owns(type) && members.Any(ofType => AreRelated(ofType.Key, type) && ofType.Any(HoldsState)))
@@ -86,17 +99,32 @@ internal sealed partial class FieldUses(MethodBase[] methods)
         && !field.IsDefined(typeof(ThreadStaticAttribute))
         && !ApplicationCode.IsTest(type);
 
-    private static bool ReadsNodeIdentity(Instruction step) => step.Member?.DeclaringType == typeof(NodeId)
-        || step.Member?.Name is "get_SelfAddress" or "get_SelfUniqueAddress" or "get_SelfMember" or "get_SelfRoles" or "get_DefaultAddress";
-
     /// <summary>These exist to pass items or permits between their users, and show no contents.</summary>
     private static bool IsSynchronizer(Type type) =>
         type == typeof(SemaphoreSlim) || type == typeof(Semaphore) || type.Namespace == typeof(Channel).Namespace;
+
+    private static bool IsHashOfBytes(MethodBase callee) => callee is { Name: "HashData", IsStatic: true };
 
     private static bool IsStore(Instruction step) => step.Is("stsfld", "stfld");
 
     private static bool IsNamed(MemberInfo callee, string[] names) =>
         names.Any(name => callee.Name.StartsWith(name, StringComparison.Ordinal));
+
+    /// <summary>Every process gets the same numbers from <c>new Random(42)</c>, but nodes that share it get different ones.</summary>
+    private static bool IsSeededRandom(FieldInfo field) =>
+        field.FieldType == typeof(Random) && field.DeclaringType!.TypeInitializer is { } initializer
+        && Instruction.AllOf(initializer) is var body
+        && body.Any(store => store.Is("stsfld") && store.Member == field && store.Index >= 2 && body[store.Index - 2].Is("ldc"));
+
+    /// <summary>Whether it holds a library's object with state, such as a rate limiter, that is not only logged.</summary>
+    private bool HidesState(FieldInfo field)
+    {
+        var type = field.FieldType;
+        var isStateful = NamespacesWithHiddenState.Contains(type.Namespace) || TypesWithHiddenState.Contains(type.Name);
+        return IsSynchronizer(type)
+            || (field.IsStatic && ApplicationCode.IsInProject(field.DeclaringType) && (isStateful || IsSeededRandom(field))
+                && _uses[field].Any(load => load.Is("ldsfld") && !(load.Consumer() is var (call, _) && IsOnlyLogged(call))));
+    }
 
     /// <summary>Recognises a flag or a count that is changed in several places, such as before and after some work.</summary>
     private bool IsSetAndReset(FieldInfo field) =>
@@ -189,7 +217,8 @@ internal sealed partial class FieldUses(MethodBase[] methods)
             return Use.Reads | Use.Changes;
         }
 
-        if (!isFirst || callee.DeclaringType == typeof(Enumerable) || IsNamed(callee, Readers) || FillsCache(call, callee, field))
+        if (!isFirst || callee.DeclaringType == typeof(Enumerable) || IsHashOfBytes(callee) || IsNamed(callee, Readers)
+            || FillsCache(call, callee, field))
         {
             return Use.Reads;
         }

@@ -2,56 +2,52 @@ using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
-using Akka.Actor;
 
 namespace ActorLab.Testing;
 
-/// <summary>
-/// Recognises instructions that have another effect in a spec than in production, because a spec's nodes are in one process, and that
-/// process outlives their crashes.
-/// </summary>
+/// <summary>Recognises instructions that have another effect in a spec than in production, because its nodes share a process.</summary>
 internal static class ProcessCalls
 {
-    private static readonly string[] Writers =
-    [
-        "set_Item", "Add", "TryAdd", "GetOrAdd", "Enqueue", "Push", "Remove", "TryRemove", "Write", "TryWrite", "Append", "Flush", "Save",
-        "Execute", "Insert", "Update", "Upsert", "Delete", "Put", "Post", "Send", "Publish", "Commit", "Release",
-    ];
-
-    /// <summary>Their writes are logs, metrics, text or arithmetic. What goes through Akka does not leave a crashed node.</summary>
-    private static readonly string[] NamespacesWithoutStores =
-    [
-        "Akka", "ActorLab.Testing", "Xunit", "Serilog", "Microsoft.Extensions.Logging", "System.Diagnostics", "System.Runtime",
-        "System.Text", "System.Linq", "System.Collections.Immutable",
-    ];
+    private const string KeepInStore = "keep the data in an actor, a journal or a database server";
 
     /// <summary>Says what the instruction takes from the process, which real nodes would not have in common; null if nothing.</summary>
-    public static string? SharedBy(Instruction step, FieldUses uses) => step switch
+    public static (string Reason, string Fix)? SharedBy(Instruction step, FieldUses uses, ApplicationCode code) => step switch
     {
-        _ when IsRandomizedHash(step) => "uses a hash code that differs in every process",
-        _ when new HashOrder(uses).Matters(step) => "depends on the order of an immutable hash collection, which differs in every process",
-        _ when IsDrawnOnce(step) && !uses.IsOnlyLogged(step) => "uses a static value that every process draws at random",
-        _ when UsesStateOfLibrary(step) => $"uses {step.Member!.DeclaringType!.Name}, of which every process has its own",
-        _ when OpensDatabaseInMemory(step) => "opens a database in memory, of which every process has its own",
+        _ when IsRandomizedHash(step) =>
+            ("uses a hash code that differs in every process", "use a stable hash, such as MurmurHash.StringHash"),
+        _ when new HashOrder(uses).Matters(step) =>
+            ("depends on the order of an immutable hash collection, which differs in every process", "sort the items first"),
+        _ when IsDrawnOnce(step) && !uses.IsOnlyLogged(step) =>
+            ("uses a static value that every process draws at random", "take the value from the configuration"),
+        _ when UsesStateOfLibrary(step) => ($"uses {step.Member!.DeclaringType!.Name}, of which every process has its own", KeepInStore),
+        _ when OpensDatabaseInMemory(step) => ("opens a database in memory, of which every process has its own", KeepInStore),
+        _ when LocksProcessAroundWrite(step, code) =>
+            ("writes to a store under a lock, which holds only within a process", "let one actor, or a transaction, own that data"),
+        _ when SetsUpLibrary(step) && Instruction.AllOf(step.Method).Any(FieldUses.ReadsNodeIdentity) =>
+            ($"may set up {step.Member!.DeclaringType!.Name} on only some nodes, which holds only within a process", "do that on all"),
         _ => null,
     };
 
-    /// <summary>Whether the instruction may store something outside its actor, as in a file, a database or a test's double.</summary>
-    public static bool MayStore(Instruction step) => step.Member switch
+    /// <summary>Recognises <c>lock</c> on a static object or an interned string, in a method that writes to a file or a server.</summary>
+    private static bool LocksProcessAroundWrite(Instruction step, ApplicationCode code)
     {
-        FieldInfo { DeclaringType: { } type } when step.Code == OpCodes.Stfld => ApplicationCode.Owns(type) && !step.Method.IsConstructor
-            && !type.IsAssignableTo(typeof(ActorBase)) && !type.IsDefined(typeof(CompilerGeneratedAttribute)),
-        MethodInfo { DeclaringType: { } type } callee when ApplicationCode.IsInProject(type) => callee.IsAbstract || IsDelegate(type),
-        MethodInfo { DeclaringType: { } type } callee => IsDelegate(type) || (callee.IsAbstract && ApplicationCode.Owns(type))
-            || (Writers.Any(name => callee.Name.StartsWith(name, StringComparison.Ordinal)) && MayBeStore(type)),
-        _ => false,
-    };
+        if (step.Member?.Name is not (nameof(Monitor.Enter) or nameof(Lock.EnterScope))
+            || step.Member.DeclaringType!.Namespace != "System.Threading" || !ApplicationCode.IsInProject(step.Method.DeclaringType))
+        {
+            return false;
+        }
 
-    private static bool IsDelegate(Type type) => type.IsSubclassOf(typeof(MulticastDelegate));
+        // Between its object and its call, a lock only moves values through variables.
+        var gate = Instruction.AllOf(step.Method)[..step.Index].LastOrDefault(before => !before.Is("nop", "ldloc", "stloc", "ldc"));
+        return gate is not null && (gate.Is("ldsfld", "ldstr") || gate.Member?.Name is nameof(string.Intern) or "GetTypeFromHandle")
+            && code.ReachedFrom([step.Method]).SelectMany(Instruction.AllOf).Any(StoreCalls.WritesOutsideProcess);
+    }
 
-    private static bool MayBeStore(Type type) =>
-        type.Namespace is { } name and not ("System" or "System.Threading")
-        && !NamespacesWithoutStores.Any(start => name.StartsWith(start, StringComparison.Ordinal));
+    /// <summary>Such as <c>Encoding.RegisterProvider</c>, or a setter of <c>JsonConvert.DefaultSettings</c>.</summary>
+    private static bool SetsUpLibrary(Instruction step) =>
+        step.Member is MethodInfo { IsStatic: true, DeclaringType: { } type } callee && !ApplicationCode.Owns(type)
+        && (callee.Name.StartsWith("Register", StringComparison.Ordinal) || callee.Name.StartsWith("set_Default", StringComparison.Ordinal))
+        && !callee.IsDefined(typeof(ExtensionAttribute));
 
     /// <summary>A <c>GetHashCode</c> of the application serves its dictionaries, and an object's own hash code only labels it.</summary>
     private static bool IsRandomizedHash(Instruction step)

@@ -10,7 +10,7 @@ namespace ActorLab.Testing;
 /// to that is undecided. The check needs three facts about a field: the application's code ran on two nodes, or on two starts of one
 /// (<see cref="ApplicationCode"/>); that code changes the field and reads it (<see cref="FieldUses"/>); and the field's contents have
 /// changed during the spec (<see cref="FieldContents"/>), or may have changed and changed back. The same code must also be free of
-/// <see cref="ProcessCalls"/>.
+/// <see cref="ProcessCalls"/>, and a crashed node's code of <see cref="WorkAfterCrash"/>.
 /// </summary>
 internal sealed class StaticStateCheck(SpecOptions options)
 {
@@ -23,9 +23,9 @@ internal sealed class StaticStateCheck(SpecOptions options)
     private bool _hasStarted;
 
     /// <summary>Notes which actors, services and plug-ins run in a new actor system.</summary>
-    public void Watch(NodeId node, ActorSystem system, IEnumerable<Type> services)
+    public void Watch(NodeId node, ActorSystem system, Type[] services)
     {
-        var start = new Start(this, node);
+        var start = new Start(this, node, services);
         lock (_gate)
         {
             _starts.Add(start);
@@ -75,7 +75,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
                 .Where(starts => starts.Value > 1).Select(starts => starts.Key), uses);
             foreach (var start in _starts.Where(start => start.HasCrashed))
             {
-                RequireNothingStoredAtStop(start);
+                RequireNothingStoredAfterCrash(start, codeOf[start]);
             }
         }
     }
@@ -90,30 +90,26 @@ internal sealed class StaticStateCheck(SpecOptions options)
     {
         foreach (var method in codeOfSeveralStarts.Where(method => !IsHarmless(method)).OrderBy(NameOf))
         {
-            var reasons = Instruction.AllOf(method).Select(step => ProcessCalls.SharedBy(step, uses));
-            if (reasons.OfType<string>().FirstOrDefault() is { } reason)
+            var reasons = Instruction.AllOf(method).Select(step => ProcessCalls.SharedBy(step, uses, _code));
+            if (reasons.FirstOrDefault(found => found is not null) is var (reason, fix))
             {
                 throw new SpecFailure(
                     $"The spec is undecided. {NameOf(method)} {reason}, but the nodes of a spec are in one. "
-                    + $"If its result need not be the same on other nodes or after a restart, {HowToAllow(method)}");
+                    + $"If its result must be the same on other nodes or after a restart, {fix}. If not, {HowToAllow(method)}");
             }
         }
     }
 
-    /// <summary>Skipping <c>PostStop</c> would leave its ports and files open, which the end of a real process closes.</summary>
-    private void RequireNothingStoredAtStop(Start crashed)
+    private void RequireNothingStoredAfterCrash(Start crashed, List<MethodBase> methods)
     {
-        var stops = crashed.Actors.SelectMany(ApplicationCode.WithBases)
-            .Select(actor => actor.GetMethod("PostStop", ApplicationCode.DeclaredInstance, []));
-        foreach (var stop in stops.OfType<MethodBase>().Where(stop => !IsHarmless(stop)).OrderBy(NameOf))
+        var writes = new WorkAfterCrash(_code, crashed.Actors, crashed.Services, methods).Find();
+        if (writes.Where(write => !IsHarmless(write.Method)).MinBy(write => NameOf(write.Method)) is var (method, store, isInBackground))
         {
-            if (_code.ReachedFrom([stop]).SelectMany(Instruction.AllOf).FirstOrDefault(ProcessCalls.MayStore) is { Member: { } store })
-            {
-                throw new SpecFailure(
-                    $"The spec is undecided. {crashed.Node} has crashed, but {NameOf(stop)} still runs in a spec, and may store "
-                    + $"something with {NameOf(store)}. A real crash runs no PostStop, so store what must last before you answer. "
-                    + $"If no result depends on that call, {HowToAllow(stop)}");
-            }
+            var work = isInBackground ? $"the background work of {NameOf(method)}" : NameOf(method);
+            throw new SpecFailure(
+                $"The spec is undecided. {crashed.Node} has crashed, but {work} still runs in a spec, and may store "
+                + $"something with {NameOf(store)}. Nothing runs after a real crash, so store what must last before you answer. "
+                + $"If no result depends on that call, {HowToAllow(method)}");
         }
     }
 
@@ -179,9 +175,11 @@ internal sealed class StaticStateCheck(SpecOptions options)
     }
 
     /// <summary>One start of a node. Akka calls it on the thread of each new actor, before that actor gets a message.</summary>
-    private sealed class Start(StaticStateCheck check, NodeId node) : MinimalActorRef
+    private sealed class Start(StaticStateCheck check, NodeId node, Type[] services) : MinimalActorRef
     {
         public NodeId Node => node;
+
+        public Type[] Services => services;
 
         public HashSet<Type> Actors { get; } = [];
 
