@@ -36,7 +36,7 @@ public sealed class LabSpec : IAsyncDisposable
         Setup = options.IsScripted ? setup with { FeedDir = _folder.Path } : setup;
         Stores = options.IsPlain ? new SpecStores(_folder.Path) : null;
 
-        // A simulation has moved the static fields, and gives each run its own.
+        // A simulation has rewritten every use of a static field, so the check cannot read that code.
         _statics = options.IsPlain && !AppContext.TryGetSwitch("ActorLab.IsSimulated", out _) ? new StaticStateCheck(options) : null;
         Dice = new Random(_seed);
     }

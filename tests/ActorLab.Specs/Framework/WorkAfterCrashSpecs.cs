@@ -11,6 +11,7 @@ public sealed class WorkAfterCrashSpecs(ITestOutputHelper output)
     [Theory(Timeout = LabSpec.Limit)]
     [InlineData(typeof(WritesInDroppedTask), "the background work of WritesInDroppedTask.Answer")]
     [InlineData(typeof(WritesFromTimer), "the background work of WritesFromTimer.Answer")]
+    [InlineData(typeof(WritesInAsyncVoid), "the background work of WritesInAsyncVoid.Answer")]
     [InlineData(typeof(FlushesAtStop), "FlushesAtStop.PostStop")]
     public async Task A_write_that_may_follow_a_crash_leaves_the_spec_undecided(Type actor, string work)
     {
@@ -31,6 +32,7 @@ public sealed class WorkAfterCrashSpecs(ITestOutputHelper output)
 
     [Theory(Timeout = LabSpec.Limit)]
     [InlineData(typeof(FlushesEachWrite))]
+    [InlineData(typeof(ClosesUnwrittenStream))]
     [InlineData(typeof(PipesItsWrite))]
     [InlineData(typeof(EndsItsTimer))]
     public Task A_write_that_is_awaited_or_ends_with_its_actor_passes(Type actor) => AskAndCrash(With(actor));
@@ -59,6 +61,34 @@ public sealed class WorkAfterCrashSpecs(ITestOutputHelper output)
             _ = Task.Run(async () => await TextWriter.Null.WriteLineAsync(name));
             return name;
         }
+    }
+
+    private sealed class WritesInAsyncVoid : Answering
+    {
+        protected override object Answer(string name)
+        {
+            Write(name);
+            return name;
+        }
+
+        private static async void Write(string name) => await TextWriter.Null.WriteLineAsync(name);
+    }
+
+    private sealed class ClosesUnwrittenStream : Answering
+    {
+        private readonly Stream _lockFile = Stream.Null;
+
+        protected override object Answer(string name)
+        {
+            if (name.Length == 0)
+            {
+                File.Delete(name);
+            }
+
+            return name;
+        }
+
+        protected override void PostStop() => _lockFile.Dispose();
     }
 
     private sealed class WritesFromTimer : Answering

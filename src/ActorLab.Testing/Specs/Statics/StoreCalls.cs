@@ -11,7 +11,7 @@ internal static class StoreCalls
     private static readonly string[] Writers =
     [
         "set_Item", "Add", "TryAdd", "GetOrAdd", "Enqueue", "Push", "Remove", "TryRemove", "Write", "TryWrite", "Append", "Flush", "Save",
-        "Execute", "Insert", "Update", "Upsert", "Delete", "Put", "Post", "Send", "Publish", "Commit", "Release",
+        "Execute", "Insert", "Update", "Upsert", "Delete", "Put", "Post", "Send", "Publish", "Commit", "Release", "MoveTo",
     ];
 
     /// <summary>Their writes are logs, metrics, text or arithmetic. What goes through Akka does not leave a crashed node.</summary>
@@ -40,11 +40,14 @@ internal static class StoreCalls
         && (ApplicationCode.IsInProject(type) ? callee.IsAbstract : MayBeStore(type) && !IsIn(NamespacesInMemory, type));
 
     /// <summary>Closing a writer or a stream writes what is left in its buffer.</summary>
-    public static bool ClosesBuffer(Instruction step) =>
-        step.Member is { Name: "Dispose" or "DisposeAsync" or "Close", DeclaringType: { } type }
-        && (type.IsAssignableTo(typeof(TextWriter)) || type.IsAssignableTo(typeof(Stream)) || type == typeof(BinaryWriter));
+    public static bool ClosesBuffer(Instruction step) => step.Member?.Name is "Dispose" or "DisposeAsync" or "Close" && UsesBuffer(step);
+
+    public static bool FillsBuffer(Instruction step) => step.Member is MethodInfo callee && IsWriter(callee) && UsesBuffer(step);
 
     public static bool FlushesBuffer(Instruction step) => step.Member?.Name is "Flush" or "FlushAsync" or "set_AutoFlush";
+
+    private static bool UsesBuffer(Instruction step) => step.Member?.DeclaringType is { } type
+        && (type.IsAssignableTo(typeof(TextWriter)) || type.IsAssignableTo(typeof(Stream)) || type == typeof(BinaryWriter));
 
     private static bool IsWriter(MethodInfo callee) => Writers.Any(name => callee.Name.StartsWith(name, StringComparison.Ordinal));
 

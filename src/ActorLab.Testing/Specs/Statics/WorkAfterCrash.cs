@@ -31,12 +31,14 @@ internal sealed class WorkAfterCrash(
         where method is not null
         select method;
 
-    /// <summary>Recognises a timer, a thread, and a task that is dropped or put into a field where it could be awaited or piped.</summary>
+    /// <summary>Recognises a timer, a thread, an <c>async void</c> call, and a task that is neither awaited nor piped.</summary>
     private static bool StartsBackgroundWork(Instruction step) => step.Member switch
     {
         _ when !ApplicationCode.IsInProject(step.Method.DeclaringType) || ApplicationCode.IsTest(step.Method.DeclaringType!) => false,
         ConstructorInfo { DeclaringType: var type } => type == typeof(System.Threading.Timer) || type == typeof(Thread),
         MethodInfo { Name: "add_Elapsed" or "CreateTimer" or nameof(ThreadPool.QueueUserWorkItem) } => true,
+        MethodInfo callee when callee.ReturnType == typeof(void) =>
+            step.Is("call") && ApplicationCode.IsInProject(callee.DeclaringType) && callee.IsDefined(typeof(AsyncStateMachineAttribute)),
         MethodInfo { Name: not "PipeTo" } when step.LoadedType?.IsAssignableTo(typeof(Task)) == true =>
             step.Consumer()?.Step is { } next && (next.Is("pop")
                 || (next.Is("stfld") && !next.Member!.DeclaringType!.IsDefined(typeof(CompilerGeneratedAttribute)))),
@@ -53,7 +55,7 @@ internal sealed class WorkAfterCrash(
         select new LateWrite(stop, step.Member!, IsInBackground: false);
 
     private bool LeavesBufferUnflushed(Type owner) => StepsOf(owner) is var steps
-        && steps.Any(StoreCalls.WritesOutsideProcess) && !steps.Any(StoreCalls.FlushesBuffer);
+        && steps.Any(StoreCalls.FillsBuffer) && !steps.Any(StoreCalls.FlushesBuffer);
 
     /// <summary>Work that tells an actor when it is done is waited for, and work that its owner ends when it stops is over.</summary>
     private IEnumerable<LateWrite> WritesInBackground(Instruction start)
