@@ -198,7 +198,8 @@ internal sealed class ProgramRun : IApplicationRun
         }
 
         var ofNodes = _cluster.Judges.JudgeCluster(now).Where(finding => finding.Name != SingleInstanceJudge.Name);
-        var failures = ofNodes.Append(_crash).Append(_deadlock).OfType<RunFinding>().Where(finding => finding.IsBroken).ToList();
+        var deadlock = _deadlock ?? DeadlockOf(AskDeadlocks.Describe(_cluster.Messages.State, Reported.Now));
+        var failures = ofNodes.Append(_crash).Append(deadlock).OfType<RunFinding>().Where(finding => finding.IsBroken).ToList();
         var claims = _cluster.Judges.JudgeClaims(_program.Manifest?.Demands.Claims ?? []);
         List<RunFinding> verdicts = [.. failures.Concat(claims).Select(finding => finding with { At = finding.At ?? now })];
 
@@ -223,19 +224,22 @@ internal sealed class ProgramRun : IApplicationRun
 
     private static bool IsMember(RunningNode node) => node is { Life: NodeState.Running, Membership.State.Members.Count: > 0 };
 
+    private static RunFinding? DeadlockOf(string? sentence) =>
+        sentence is null ? null : new RunFinding("No Deadlock", Basis.Actors, VerdictKind.Violated, sentence) { At = Reported.Now };
+
     private List<RunningNode> Joiners() => !_settings.LacksSeeds ? []
         : [.. _cluster.Nodes.Where(node => node is { Life: NodeState.Running, Membership.IsTerminated: false } && !IsMember(node))];
 
     private void NoteDeadlock(string sentence)
     {
         Log.Add(NodeProcess.Current.Name, "warn", sentence);
-        _deadlock ??= new RunFinding("No Deadlock", Basis.Actors, VerdictKind.Violated, sentence) { At = Reported.Now };
+        _deadlock ??= DeadlockOf(sentence);
     }
 
     private Task<int> RunTests()
     {
         var process = ProgramProcess.Current!;
-        var tests = _tests[process.Name] = new TestRun(process.Start.Program, process.Name, Log);
+        var tests = _tests[process.Name] = new TestRun(process.Start.Program, process.Name, Log, new ProbeMessages(_cluster.Messages));
         return tests.Run();
     }
 

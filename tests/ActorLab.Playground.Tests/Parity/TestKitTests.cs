@@ -44,6 +44,24 @@ public sealed class TestKitTests(PageProcess page) : IClassFixture<PageProcess>
             "Spec.AtOnce: Holds", "The tests have ended: 6 passed, 3 failed, 1 did not run.");
     }
 
+    [Theory]
+    [InlineData("void Waits() { Tell(); ExpectMsg<int>(); }")]
+    [InlineData("async Task Waits() { Tell(); await ExpectMsgAsync<int>(); }")]
+    public Task A_failed_expectation_names_the_probe_that_got_its_message(string test) => Expect(
+        new()
+        {
+            ["Program.cs"] = $$"""
+                using Akka.Actor;
+                public class Spec : Akka.TestKit.Xunit2.TestKit
+                {
+                    [Fact] public {{test}}
+                    void Tell() => Sys.ActorOf<Counter>("counter").Tell(2, CreateTestProbe());
+                }
+                {{Counter}}
+                """,
+        },
+        "Spec.Waits: Violated", "Meanwhile: counter sent “2” to the probe ");
+
     [Fact]
     public Task A_test_that_runs_out_of_time_fails_and_an_async_void_test_does_not_pass() => Expect(
         new()

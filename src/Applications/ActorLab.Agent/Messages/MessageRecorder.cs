@@ -45,6 +45,9 @@ public sealed partial class MessageRecorder(IRecordedHost host, RecordedThread? 
         get => onlyThread ?? host.Thread;
     }
 
+    /// <summary>The steps that <see cref="Cut"/> has not handed over yet.</summary>
+    public IReadOnlyList<MessageStep> Uncut => _steps;
+
     /// <summary>Hands over the steps since the last call.</summary>
     public MessageStep[] Cut()
     {

@@ -71,11 +71,14 @@ public sealed class ActorsState
     /// <summary>For this many microseconds the stage shows that an actor has started, failed or stopped.</summary>
     public const long EventMicros = 1_500_000;
 
-    private const int MaxRemote = 1_000, MaxTroubles = 3;
+    private const int MaxRemote = 1_000, MaxTroubles = 3, MaxEarly = 100;
 
     private readonly object _owner = new();
     private readonly Dictionary<int, ActorState> _actors;
     private readonly List<MessageStep> _stops;
+
+    /// <summary>Questions to actors of the program that have not started yet. They may be part of a deadlock.</summary>
+    private readonly List<Hop> _early;
 
     /// <summary>While this state is made: actors that have changed, by their numbers. A browser is slow at dictionaries.</summary>
     private ActorState?[] _changed = new ActorState?[256];
@@ -84,6 +87,7 @@ public sealed class ActorsState
     {
         _actors = before is null ? [] : new(before._actors);
         _stops = [.. before?._stops ?? []];
+        _early = [.. before?._early ?? []];
         Remote = [.. before?.Remote ?? []];
         Troubles = [.. before?.Troubles ?? []];
         StreamFailure = before?.StreamFailure;
@@ -153,6 +157,7 @@ public sealed class ActorsState
                 break;
             case HopEvent.Lost or HopEvent.Unseen:
                 Land(hop!);
+                _early.Remove(hop!);
                 Change(step.Actor)?.Remove(hop!.Id);
                 break;
             case HopEvent.Started or HopEvent.Restarted or HopEvent.Threw:
@@ -221,9 +226,18 @@ public sealed class ActorsState
     /// <summary>An answer goes to its <c>Ask</c>, past the mailbox of the actor that has asked.</summary>
     private void Enqueue(ActorPlace place, Hop hop)
     {
-        if (hop.Answers == 0 && place.Kind != PlaceKind.Code)
+        if (hop.Answers != 0 || place.Kind == PlaceKind.Code)
         {
-            Change(place)?.Mailbox.Add(hop);
+            return;
+        }
+
+        if (Change(place) is { } actor)
+        {
+            actor.Mailbox.Add(hop);
+        }
+        else if (place.Kind == PlaceKind.Own && hop.To.Id == place.Id && hop.Is(HopTraits.Question) && _early.Count < MaxEarly)
+        {
+            _early.Add(hop);
         }
     }
 
@@ -250,6 +264,7 @@ public sealed class ActorsState
     {
         Array.Clear(_changed);
         Remote.RemoveAll(remote => remote.Hop.To.Node == node);
+        _early.RemoveAll(hop => hop.To.Node == node);
         foreach (var id in _actors.Values.Where(actor => actor.Place.Node == node).Select(actor => actor.Place.Id).ToList())
         {
             _actors.Remove(id);
@@ -285,6 +300,21 @@ public sealed class ActorsState
             Add(parent);
         }
 
-        return _actors[place.Id] = new ActorState(place, _owner);
+        var actor = _actors[place.Id] = new ActorState(place, _owner);
+        if (_early.Count > 0)
+        {
+            MoveEarlyQuestionsTo(actor);
+        }
+
+        return actor;
+    }
+
+    private void MoveEarlyQuestionsTo(ActorState actor)
+    {
+        foreach (var question in _early.FindAll(hop => hop.To.Id == actor.Place.Id))
+        {
+            actor.Mailbox.Add(question);
+            _early.Remove(question);
+        }
     }
 }

@@ -32,6 +32,9 @@ public sealed class ClusterMessages : IRecordedHost
         CodeGuard.Handling = Recorder.Runs;
     }
 
+    /// <summary>Gets the steps of each moment.</summary>
+    public event Action<MessageStep[]>? WasCut;
+
     public MessageRecorder Recorder { get; }
 
     public MessageFaults Faults { get; }
@@ -74,6 +77,7 @@ public sealed class ClusterMessages : IRecordedHost
     {
         var steps = Recorder.Cut();
         State = State.After(steps, Now);
+        WasCut?.Invoke(steps);
         if (_cluster.Log is not null)
         {
             _asks.Read(steps, Now); // The built-in application's only requests are those of its clients.

@@ -11,7 +11,8 @@ namespace ActorLab.BrowserPrograms;
 /// <param name="assembly">Has the tests.</param>
 /// <param name="node">Whose process runs them.</param>
 /// <param name="log">Gets the results.</param>
-internal sealed class TestRun(Assembly assembly, string node, OwnLog log)
+/// <param name="probes">Says where messages went.</param>
+internal sealed class TestRun(Assembly assembly, string node, OwnLog log, ProbeMessages probes)
 {
     private const int MaxMessage = 400, MaxWarnings = 3;
 
@@ -159,11 +160,12 @@ internal sealed class TestRun(Assembly assembly, string node, OwnLog log)
         return fixture;
     }
 
-    /// <summary>An expectation often fails because its message was not handled, not delivered, or made an actor throw.</summary>
+    /// <summary>An expectation often fails because its message was not handled, went elsewhere, or made an actor throw.</summary>
     private string LostSince(long began)
     {
         var warnings = log.All.Where(line => line.At >= began && line.Level is "warn" or "error").Select(line => line.Text.TrimEnd('.'));
-        return string.Concat(warnings.Distinct().Take(MaxWarnings).Select((text, index) => $"{(index == 0 ? " Meanwhile:" : "")} {text}."));
+        var events = warnings.Distinct().Take(MaxWarnings).Concat(probes.Since(began));
+        return string.Concat(events.Select((text, index) => $"{(index == 0 ? " Meanwhile:" : "")} {text}."));
     }
 
     /// <summary>Either version's <c>ITestOutputHelper</c>.</summary>
