@@ -5,7 +5,7 @@ namespace ActorLab.BrowserPrograms;
 
 /// <summary>
 /// Finds actors that wait for each other: each has asked the next in the handler that it is still in, and so takes no message. A task
-/// does not show what it waits for, so a circle counts only once it has lasted, and only for as long as it stands.
+/// does not show what it waits for, so a circle is no proof: a handler may have piped its question, and await something else.
 /// </summary>
 internal static class AskDeadlocks
 {
@@ -38,7 +38,7 @@ internal static class AskDeadlocks
                 asker = wait.Holder.Place.Id;
                 if (asker == first)
                 {
-                    return $"This is a deadlock: {string.Join("; ", circle)}. An actor takes no message until its handler ends.";
+                    return $"This is a deadlock, unless one of these handlers awaits something else: {string.Join("; ", circle)}.";
                 }
             }
         }

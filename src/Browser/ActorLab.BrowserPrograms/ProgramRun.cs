@@ -12,6 +12,8 @@ namespace ActorLab.BrowserPrograms;
 /// <summary>One run of a reader's program: its processes, its output, and its checks.</summary>
 internal sealed class ProgramRun : IApplicationRun
 {
+    private const string NoDeadlock = "No Deadlock";
+
     private const string NoSeeds =
         "The program names no seed nodes, so its nodes form no cluster. Set akka.cluster.seed-nodes, or press Join the nodes.";
 
@@ -198,8 +200,7 @@ internal sealed class ProgramRun : IApplicationRun
         }
 
         var ofNodes = _cluster.Judges.JudgeCluster(now).Where(finding => finding.Name != SingleInstanceJudge.Name);
-        var deadlock = _deadlock ?? DeadlockOf(AskDeadlocks.Describe(_cluster.Messages.State, Reported.Now));
-        var failures = ofNodes.Append(_crash).Append(deadlock).OfType<RunFinding>().Where(finding => finding.IsBroken).ToList();
+        var failures = ofNodes.Append(_crash).Append(_deadlock).OfType<RunFinding>().Where(finding => finding.IsBroken).ToList();
         var claims = _cluster.Judges.JudgeClaims(_program.Manifest?.Demands.Claims ?? []);
         List<RunFinding> verdicts = [.. failures.Concat(claims).Select(finding => finding with { At = finding.At ?? now })];
 
@@ -214,6 +215,11 @@ internal sealed class ProgramRun : IApplicationRun
                 _ => true,
             });
         verdicts.AddRange(watched);
+        if (_deadlock is null && AskDeadlocks.Describe(_cluster.Messages.State, Reported.Now) is { } circle)
+        {
+            verdicts.Add(new RunFinding(NoDeadlock, Basis.Actors, VerdictKind.Undecided, circle));
+        }
+
         if (failures.Count == 0)
         {
             verdicts.Add(WatchedOrders.NoFailureSeen);
@@ -224,16 +230,13 @@ internal sealed class ProgramRun : IApplicationRun
 
     private static bool IsMember(RunningNode node) => node is { Life: NodeState.Running, Membership.State.Members.Count: > 0 };
 
-    private static RunFinding? DeadlockOf(string? sentence) =>
-        sentence is null ? null : new RunFinding("No Deadlock", Basis.Actors, VerdictKind.Violated, sentence) { At = Reported.Now };
-
     private List<RunningNode> Joiners() => !_settings.LacksSeeds ? []
         : [.. _cluster.Nodes.Where(node => node is { Life: NodeState.Running, Membership.IsTerminated: false } && !IsMember(node))];
 
     private void NoteDeadlock(string sentence)
     {
         Log.Add(NodeProcess.Current.Name, "warn", sentence);
-        _deadlock ??= DeadlockOf(sentence);
+        _deadlock ??= new RunFinding(NoDeadlock, Basis.Actors, VerdictKind.Violated, sentence) { At = Reported.Now };
     }
 
     private Task<int> RunTests()

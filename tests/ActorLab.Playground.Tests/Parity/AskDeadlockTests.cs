@@ -16,7 +16,7 @@ public sealed class AskDeadlockTests(PageProcess page) : IClassFixture<PageProce
     {
         var shown = await Play(handlers, start);
 
-        Assert.Contains("No Deadlock: Violated. This is a deadlock: ann waits for ", shown, StringComparison.Ordinal);
+        Assert.Matches("No Deadlock: Undecided. This is a deadlock, unless .*: ann waits for ", shown);
         Assert.Contains(circle, shown, StringComparison.Ordinal);
     }
 
@@ -25,6 +25,18 @@ public sealed class AskDeadlockTests(PageProcess page) : IClassFixture<PageProce
     [InlineData("Receive<IActorRef>(other => other.Ask(1).PipeTo(Self)); Receive<int>(_ => { });", "ann.Tell(bob); bob.Tell(ann);")]
     public async Task A_slow_answer_and_piped_questions_are_no_deadlock(string handlers, string start) =>
         Assert.DoesNotContain("No Deadlock", await Play(handlers, start), StringComparison.Ordinal);
+
+    /// <summary>The delay is in virtual time. Ann answers after it, so the circle is none.</summary>
+    [Fact]
+    public async Task A_piped_question_beside_a_long_await_is_not_broken()
+    {
+        var shown = await Play(
+            "ReceiveAsync<IActorRef>(other => { other.Ask(Tuple.Create(Self)).PipeTo(Self); return Task.Delay(20_000); });"
+            + "ReceiveAsync<Tuple<IActorRef>>(from => from.Item1.Ask(1)); Receive<int>(n => Sender.Tell(n));",
+            "ann.Tell(bob);");
+
+        Assert.DoesNotContain("Violated", shown, StringComparison.Ordinal);
+    }
 
     private async Task<string> Play(string handlers, string start)
     {
