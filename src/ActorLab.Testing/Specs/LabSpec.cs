@@ -35,9 +35,7 @@ public sealed class LabSpec : IAsyncDisposable
         _folder = new TempFolder();
         Setup = options.IsScripted ? setup with { FeedDir = _folder.Path } : setup;
         Stores = options.IsPlain ? new SpecStores(_folder.Path) : null;
-
-        // A simulation has rewritten every use of a static field, so the check cannot read that code.
-        _statics = options.IsPlain && !AppContext.TryGetSwitch("ActorLab.IsSimulated", out _) ? new StaticStateCheck(options) : null;
+        _statics = options.IsPlain ? new StaticStateCheck(options) : null;
         Dice = new Random(_seed);
     }
 
@@ -113,7 +111,8 @@ public sealed class LabSpec : IAsyncDisposable
             _mayPass = false;
 
             // Who failed first made the others fail, or not: all are told, the first is the cause.
-            throw new SpecFailure(string.Join(Environment.NewLine, all.Select(failed => $"{failed.Node}: {failed.Cause.Message}")), first.Cause)
+            var lines = all.Select(failed => $"{failed.Node}: {failed.Cause.Message}").Concat(DoubtsAboutFailure());
+            throw new SpecFailure(string.Join(Environment.NewLine, lines), first.Cause)
             {
                 Kind = all.Max(failed => SpecFailure.KindOf(failed.Cause)),
             };
@@ -173,7 +172,7 @@ public sealed class LabSpec : IAsyncDisposable
         }
 
         await Task.WhenAll(names.Where(_ => _options.IsPlain).Select(name => Silence(name, boots[name])));
-        await Task.WhenAll(boots.Values.Select(NodeStart.Crash));
+        await Task.WhenAll(boots.Values.Select(Crash));
     }
 
     /// <summary>
@@ -253,6 +252,22 @@ public sealed class LabSpec : IAsyncDisposable
         _mayPass = mayPass;
     }
 
+    /// <summary>Sharing a process can also fail a correct program, such as one that expects a static counter to begin at zero.</summary>
+    private string[] DoubtsAboutFailure()
+    {
+        try
+        {
+            _statics?.Require();
+            return [];
+        }
+        catch (SpecFailure undecided)
+        {
+            return [$"This failure may not happen on real nodes. {undecided.Message}"];
+        }
+    }
+
+    private Task Crash(SpecNode.Boot boot) => NodeStart.Crash(boot, service => _statics?.OnlyClosesAtStop(service) == true);
+
     /// <summary>A crashed process sends nothing more, so what an actor sends from <c>PostStop</c> must not arrive.</summary>
     private async Task Silence(NodeId name, SpecNode.Boot boot)
     {
@@ -268,7 +283,7 @@ public sealed class LabSpec : IAsyncDisposable
         _mayPass = false;
         try
         {
-            await Task.WhenAll(Nodes.ToList().Select(node => NodeStart.Crash(node.End()))).WaitAsync(TimeSpan.FromSeconds(20));
+            await Task.WhenAll(Nodes.ToList().Select(node => Crash(node.End()))).WaitAsync(TimeSpan.FromSeconds(20));
         }
         finally
         {

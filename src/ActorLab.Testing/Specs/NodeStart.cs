@@ -61,10 +61,12 @@ internal static class NodeStart
     /// As after a power failure: no leave, no hand-over; what waits in mailboxes is lost. A write that the disk had
     /// already begun may yet be done, as with a real disk.
     /// </summary>
-    public static async Task Crash(SpecNode.Boot boot)
+    /// <param name="boot">What crashes.</param>
+    /// <param name="mayStop">See <see cref="SpecApplication.Crash"/>.</param>
+    public static async Task Crash(SpecNode.Boot boot, Func<Type, bool> mayStop)
     {
         Cluster.FileDurableStore.LosePendingWrites(boot.System);
-        await (boot.Application?.Crash(() => Kill(boot.System)) ?? Kill(boot.System));
+        await (boot.Application?.Crash(() => Kill(boot.System), mayStop) ?? Kill(boot.System));
         boot.Lab?.Dispose();
         boot.Folder.Dispose();
     }

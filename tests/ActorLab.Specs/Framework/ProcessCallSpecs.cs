@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Diagnostics;
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Akka.Actor;
@@ -35,6 +36,9 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
     [InlineData(typeof(ChargesUnderInternedLock), "ChargesUnderInternedLock.Answer writes to a store under a lock")]
     [InlineData(typeof(ChargesUnderStaticLock), "ChargesUnderStaticLock.Answer writes to a store under a lock")]
     [InlineData(typeof(RegistersOnOneRole), "RegistersOnOneRole.Answer may set up Encoding on only some nodes")]
+    [InlineData(typeof(SetsDefaultOnRequest), "SetsDefaultOnRequest.Answer may set up CultureInfo on only some nodes")]
+    [InlineData(typeof(ListensToProcess), "ListensToProcess.Answer uses DiagnosticListener")]
+    [InlineData(typeof(OwnerByProcessId), "OwnerByProcessId.Answer uses the id or the start time of its process")]
     [InlineData(typeof(DrawsFromSeed), "The nodes n1, n2 have shared the static field DrawsFromSeed.Codes")]
     [InlineData(typeof(VersionsByStopwatch), "The nodes n1, n2 have shared the static field VersionsByStopwatch.Clock")]
     public async Task What_only_one_process_has_in_common_leaves_the_spec_undecided(Type actor, string reason)
@@ -79,6 +83,7 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
     [Theory(Timeout = LabSpec.Limit)]
     [InlineData(typeof(SameInEveryProcess), "")]
     [InlineData(typeof(SignsWithConfiguredKey), "")]
+    [InlineData(typeof(RegistersAtStart), "")]
     [InlineData(typeof(HashOrderPrograms.Right), "")]
     [InlineData(typeof(OwnerByHash), "OwnerByHash.Answer")]
     [InlineData(typeof(SavesToInterface), "SavesToInterface.PostStop")]
@@ -90,6 +95,21 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
         await spec.Crash(n2);
 
         await spec.RunOn([n1], Ask);
+    }
+
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_failure_that_may_come_from_the_common_process_says_so()
+    {
+        await using var spec = await LabSpec.Start(output, With(typeof(OwnerByProcessId)));
+
+        var failure = await Assert.ThrowsAsync<SpecFailure>(() => spec.RunOn(spec.Names, async node =>
+        {
+            await Ask(node);
+            await node.Barrier("asked");
+            Assert.Fail("Two nodes have the same id.");
+        }));
+
+        Assert.Matches("This failure may not happen on real nodes. The spec is undecided. OwnerByProcessId.Answer", failure.Message);
     }
 
     private static SpecOptions With(Type actor) => new()
@@ -214,6 +234,36 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
 
             return name;
         }
+    }
+
+    private sealed class SetsDefaultOnRequest : Answering
+    {
+        protected override object Answer(string name)
+        {
+            CultureInfo.DefaultThreadCurrentUICulture = null;
+            return name;
+        }
+    }
+
+    private sealed class ListensToProcess : Answering
+    {
+        protected override object Answer(string name)
+        {
+            DiagnosticListener.AllListeners.Subscribe(_ => { }).Dispose();
+            return name;
+        }
+    }
+
+    private sealed class OwnerByProcessId : Answering
+    {
+        protected override object Answer(string name) => Environment.ProcessId;
+    }
+
+    private sealed class RegistersAtStart : Answering
+    {
+        public RegistersAtStart() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+
+        protected override object Answer(string name) => name;
     }
 
     private sealed class DrawsFromSeed : Answering

@@ -142,6 +142,23 @@ public sealed class StaticStateSpecs(ITestOutputHelper output)
     }
 
     [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_function_that_the_start_up_code_has_captured_is_checked()
+    {
+        await using var spec = await LabSpec.Start(output, Hosted(services => services.AddSingleton<IStock>(new Stock())));
+
+        var failure = await Assert.ThrowsAsync<SpecFailure>(() => spec.RunOn(spec.Names, AskAll));
+
+        Assert.Contains("the static field Stock.Sold, ", failure.Message, StringComparison.Ordinal);
+
+        static SpecOptions Hosted(Action<IServiceCollection> add) => new()
+        {
+            Nodes = 2,
+            ConfigureHost = (host, _) => add(host.Services),
+            ConfigureAkka = (akka, _) => akka.WithActors((system, _, resolver) => system.ActorOf(resolver.Props<Shop>(), "program-0")),
+        };
+    }
+
+    [Fact(Timeout = LabSpec.Limit)]
     public async Task A_service_that_a_scan_has_registered_is_checked()
     {
         var found = Type.GetType($"{typeof(StaticStateSpecs)}+{nameof(ScannedStock)}")!;

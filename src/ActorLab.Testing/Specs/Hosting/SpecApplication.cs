@@ -70,11 +70,19 @@ internal sealed class SpecApplication
         return Stopped;
     }
 
-    /// <summary>Ends the actor system, and disposes of the services without stopping them. That cancels a background service.</summary>
-    public async Task Crash(Func<Task> endSystem)
+    /// <summary>Ends the actor system, and disposes of the services. That cancels a background service.</summary>
+    /// <param name="endSystem">Ends the actor system.</param>
+    /// <param name="mayStop">Picks the hosted services to stop first, because they close what a real crash closes.</param>
+    public async Task Crash(Func<Task> endSystem, Func<Type, bool> mayStop)
     {
+        var wasRunning = Lifetime.ApplicationStarted.IsCancellationRequested && !_stopping.Task.IsCompleted;
         _hasCrashed = true;
         await endSystem();
+        if (wasRunning)
+        {
+            await StopServices([.. ServiceClasses.Where(type => type.IsAssignableTo(typeof(IHostedService))).Where(mayStop)]);
+        }
+
         await ((IAsyncDisposable)_host).DisposeAsync();
     }
 
@@ -93,6 +101,18 @@ internal sealed class SpecApplication
         return services.Last(IsAkkaBuilder).ImplementationFactory!;
 
         static bool IsAkkaBuilder(ServiceDescriptor service) => service.ServiceType == typeof(AkkaConfigurationBuilder);
+    }
+
+    private async Task StopServices(Type[] classes)
+    {
+        if (classes.Length == 0)
+        {
+            return;
+        }
+
+        var stops = Services.GetServices<IHostedService>().Where(service => classes.Contains(service.GetType()))
+            .Select(service => Task.Run(() => service.StopAsync(CancellationToken.None)));
+        await Task.WhenAll(stops).WaitAsync(Patience.Usual).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private void BeginToStop()

@@ -37,7 +37,9 @@ internal sealed class ApplicationCode
 
     private readonly Dictionary<MethodBase, MethodBase[]> _callees = [];
 
-    public static bool Owns(Type? type) => type is { HasElementType: false } && IsOwn.GetOrAdd(type.Assembly, assembly =>
+    public static bool Owns(Type? type) => type is { HasElementType: false } && Owns(type.Assembly);
+
+    public static bool Owns(Assembly assembly) => IsOwn.GetOrAdd(assembly, _ =>
         HasSpecs(assembly)
         || (!assembly.IsDynamic && !IsNamed(assembly, "ActorLab")
             && (IsProject(assembly) || !Infrastructure.Any(start => IsNamed(assembly, start)))));
@@ -50,7 +52,8 @@ internal sealed class ApplicationCode
         assembly.GetReferencedAssemblies().Any(name => name.Name == typeof(LabSpec).Assembly.GetName().Name);
 
     public static IEnumerable<Assembly> LoadedProjects() => AppDomain.CurrentDomain.GetAssemblies()
-        .Where(assembly => !assembly.IsDynamic && (HasSpecs(assembly) || (IsProject(assembly) && !IsNamed(assembly, "ActorLab"))));
+        .Where(assembly => !assembly.IsDynamic && (HasSpecs(assembly) || (IsProject(assembly) && !IsNamed(assembly, "ActorLab"))))
+        .Select(OriginalCode.Of).Distinct();
 
     public static bool IsTest(Type type) => WithBases(type).Any(part => part.BaseType?.Assembly == typeof(LabSpec).Assembly) // a spec
         || type.GetMethods().Any(method => method.IsDefined(typeof(FactAttribute)));

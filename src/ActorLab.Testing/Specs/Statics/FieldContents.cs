@@ -70,7 +70,7 @@ internal sealed class FieldContents
     private int Add(FieldInfo field, object? owner, int depth)
     {
         var partsBefore = _partsOfNodes;
-        var hash = HashOf(field.GetValue(owner), depth + 1);
+        var hash = HashOf(OriginalCode.ValueOf(field, owner), depth + 1);
         if (_partsOfNodes > partsBefore)
         {
             _withPartOfNode.Add(field);
@@ -108,7 +108,7 @@ internal sealed class FieldContents
             _ when type.Name == typeof(KeyValuePair<,>).Name => InOrder([Inner(Property("Key")), Inner(Property("Value"))]),
             ITuple tuple => InOrder(Enumerable.Range(0, tuple.Length).Select(index => Inner(tuple[index]))),
             _ when type.IsEnum => value.GetHashCode(),
-            _ when ApplicationCode.Owns(type) => InOrder(FieldsOf(type).Select(part => Add(part, value, depth))),
+            _ when ApplicationCode.Owns(type) => InOrder(FieldsOf(OriginalCode.Of(type)).Select(part => Add(part, value, depth))),
             _ when IsBox(type) => Inner(Property("Value") ?? Property("Current")),
             IEnumerable items when IsCollection(type) => InOrder(ItemsOf(items).Select(item => HashCode.Combine(Inner(item)))),
             ValueType and IFormattable => value.GetHashCode(),

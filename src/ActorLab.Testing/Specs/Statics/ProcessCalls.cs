@@ -1,6 +1,6 @@
+using System.Diagnostics;
 using System.Reflection;
 using System.Reflection.Emit;
-using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 
 namespace ActorLab.Testing;
@@ -23,8 +23,8 @@ internal static class ProcessCalls
         _ when OpensDatabaseInMemory(step) => ("opens a database in memory, of which every process has its own", KeepInStore),
         _ when LocksProcessAroundWrite(step, code) =>
             ("writes to a store under a lock, which holds only within a process", "let one actor, or a transaction, own that data"),
-        _ when SetsUpLibrary(step) && Instruction.AllOf(step.Method).Any(FieldUses.ReadsNodeIdentity) =>
-            ($"may set up {step.Member!.DeclaringType!.Name} on only some nodes, which holds only within a process", "do that on all"),
+        _ when IdentifiesProcess(step) && !uses.IsOnlyLogged(step) =>
+            ("uses the id or the start time of its process", "use the node's unique address"),
         _ => null,
     };
 
@@ -43,11 +43,9 @@ internal static class ProcessCalls
             && code.ReachedFrom([step.Method]).SelectMany(Instruction.AllOf).Any(StoreCalls.WritesOutsideProcess);
     }
 
-    /// <summary>Such as <c>Encoding.RegisterProvider</c>, or a setter of <c>JsonConvert.DefaultSettings</c>.</summary>
-    private static bool SetsUpLibrary(Instruction step) =>
-        step.Member is MethodInfo { IsStatic: true, DeclaringType: { } type } callee && !ApplicationCode.Owns(type)
-        && (callee.Name.StartsWith("Register", StringComparison.Ordinal) || callee.Name.StartsWith("set_Default", StringComparison.Ordinal))
-        && !callee.IsDefined(typeof(ExtensionAttribute));
+    private static bool IdentifiesProcess(Instruction step) => ApplicationCode.IsInProject(step.Method.DeclaringType)
+        && step.Member?.DeclaringType?.Name is nameof(Environment) or nameof(Process)
+        && step.Member.Name is "get_ProcessId" or "get_Id" or "get_StartTime";
 
     /// <summary>A <c>GetHashCode</c> of the application serves its dictionaries, and an object's own hash code only labels it.</summary>
     private static bool IsRandomizedHash(Instruction step)
@@ -106,6 +104,7 @@ internal static class ProcessCalls
     {
         MethodInfo { Name: "SetData", DeclaringType: var type } => type == typeof(AppContext) || type == typeof(AppDomain),
         MethodInfo { Name: nameof(Environment.SetEnvironmentVariable) } => true,
+        _ when LibraryState.IsListenedToBy(step) => true,
         MethodInfo { IsStatic: true, IsSpecialName: true } or FieldInfo { IsStatic: true } =>
             !ApplicationCode.Owns(step.Member.DeclaringType) && step.LoadedType?.Name.EndsWith("Cache", StringComparison.Ordinal) == true,
         _ => false,

@@ -12,9 +12,14 @@ internal static partial class ReflectedCode
     public static MethodInfo[] Setters { get; } =
         [.. typeof(PropertyInfo).GetMethods().Concat(typeof(FieldInfo).GetMethods()).Where(method => method.Name == "SetValue")];
 
-    /// <summary>The classes of a node's services. A scan of an assembly, such as MediatR's, registers them without naming them.</summary>
+    /// <summary>
+    /// The classes of the services that a node's host makes. A scan of an assembly, such as MediatR's, registers them without naming them.
+    /// A service from a factory is known only by the type under which it is registered.
+    /// </summary>
     public static IEnumerable<Type> ServicesIn(IEnumerable<ServiceDescriptor> services) =>
-        services.Select(service => service.IsKeyedService ? service.KeyedImplementationType : service.ImplementationType).OfType<Type>();
+        from service in services
+        where (service.IsKeyedService ? service.KeyedImplementationInstance : service.ImplementationInstance) is null
+        select (service.IsKeyedService ? service.KeyedImplementationType : service.ImplementationType) ?? service.ServiceType;
 
     /// <summary>The classes that Akka makes from its settings, such as serializers and event adapters.</summary>
     public static IEnumerable<Type> PlugInsIn(Config settings)

@@ -10,12 +10,14 @@ namespace ActorLab.Testing;
 /// to that is undecided. The check needs three facts about a field: the application's code ran on two nodes, or on two starts of one
 /// (<see cref="ApplicationCode"/>); that code changes the field and reads it (<see cref="FieldUses"/>); and the field's contents have
 /// changed during the spec (<see cref="FieldContents"/>), or may have changed and changed back. The same code must also be free of
-/// <see cref="ProcessCalls"/>, and a crashed node's code of <see cref="WorkAfterCrash"/>.
+/// <see cref="ProcessCalls"/>, only its start-up may change <see cref="LibraryState"/>, and a crashed node must have no
+/// <see cref="WorkAfterCrash"/>.
 /// </summary>
 internal sealed class StaticStateCheck(SpecOptions options)
 {
     private readonly Lock _gate = new();
     private readonly ApplicationCode _code = new();
+    private readonly CapturedValues _captured = new(options);
     private readonly List<Start> _starts = [];
     private readonly HashSet<Type> _actors = [];
     private readonly HashSet<MethodBase> _reflected = [];
@@ -25,11 +27,11 @@ internal sealed class StaticStateCheck(SpecOptions options)
     /// <summary>Notes which actors, services and plug-ins run in a new actor system.</summary>
     public void Watch(NodeId node, ActorSystem system, Type[] services)
     {
-        var start = new Start(this, node, services);
+        var start = new Start(this, node, [.. services.Select(type => ApplicationCode.Owns(type) ? OriginalCode.Of(type) : type)]);
         lock (_gate)
         {
             _starts.Add(start);
-            _reflected.UnionWith(services.SelectMany(ApplicationCode.EntriesOfService));
+            _reflected.UnionWith(start.Services.SelectMany(ApplicationCode.EntriesOfService));
             _reflected.UnionWith(ReflectedCode.PlugInsIn(system.Settings.Config).SelectMany(ApplicationCode.EntriesOf));
         }
 
@@ -54,6 +56,16 @@ internal sealed class StaticStateCheck(SpecOptions options)
         }
     }
 
+    /// <inheritdoc cref="WorkAfterCrash.OnlyClosesAtStop"/>
+    public bool OnlyClosesAtStop(Type service)
+    {
+        lock (_gate)
+        {
+            return ApplicationCode.Owns(service)
+                && new WorkAfterCrash(_code, [], StartUpCode(), _captured.Classes).OnlyClosesAtStop(OriginalCode.Of(service));
+        }
+    }
+
     /// <exception cref="SpecFailure">Several nodes, or several starts of one, may have relied on being in one process.</exception>
     public void Require()
     {
@@ -73,6 +85,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
 
             RequireNothingOfProcess(codeOf.Values.SelectMany(code => code).CountBy(method => method)
                 .Where(starts => starts.Value > 1).Select(starts => starts.Key), uses);
+            RequireLibrariesSetUpAlike([.. codeOf.Values.Select(code => code.ToHashSet())]);
             foreach (var start in _starts.Where(start => start.HasCrashed))
             {
                 RequireNothingStoredAfterCrash(start, codeOf[start]);
@@ -100,9 +113,30 @@ internal sealed class StaticStateCheck(SpecOptions options)
         }
     }
 
+    /// <summary>A change of a library is harmless if every node makes it when it starts.</summary>
+    private void RequireLibrariesSetUpAlike(List<HashSet<MethodBase>> codeOfStarts)
+    {
+        var afterStart = _code.ReachedFrom(_actors).Union(_code.ReachedFrom(_reflected))
+            .Where(method => !method.IsConstructor && method.Name is not ("PreStart" or "StartAsync")).ToHashSet();
+        foreach (var method in codeOfStarts.SelectMany(code => code).Distinct().Where(method => !IsHarmless(method)).OrderBy(NameOf))
+        {
+            var steps = Instruction.AllOf(method);
+            if (codeOfStarts.Count > 1 && steps.Select(LibraryState.ChangedBy).FirstOrDefault(type => type is not null) is { } library
+                && (!RunsAtEveryStart(method) || steps.Any(FieldUses.ReadsNodeIdentity)))
+            {
+                throw new SpecFailure(
+                    $"The spec is undecided. {NameOf(method)} may set up {library.Name} on only some nodes, which holds only within a "
+                    + "process, but the nodes of a spec are in one. If other nodes or a later start need that, do it in the start-up "
+                    + $"code of all. If not, {HowToAllow(method)}");
+            }
+        }
+
+        bool RunsAtEveryStart(MethodBase method) => !afterStart.Contains(method) && codeOfStarts.All(code => code.Contains(method));
+    }
+
     private void RequireNothingStoredAfterCrash(Start crashed, List<MethodBase> methods)
     {
-        var writes = new WorkAfterCrash(_code, crashed.Actors, crashed.Services, methods).Find();
+        var writes = new WorkAfterCrash(_code, crashed.Services, methods, _captured.Classes).Find();
         if (writes.Where(write => !IsHarmless(write.Method)).MinBy(write => NameOf(write.Method)) is var (method, store, isInBackground))
         {
             var work = isInBackground ? $"the background work of {NameOf(method)}" : NameOf(method);
@@ -143,9 +177,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
     private bool IsHarmless(MemberInfo member) => options.HarmlessStatics.Contains(NameOf(member))
         || (ApplicationCode.HasSpecs(member.Module.Assembly) && !_actors.Any(actor => actor.Assembly == member.Module.Assembly));
 
-    private HashSet<MethodBase> StartUpCode() =>
-        _code.ReachedFrom(new Delegate?[] { options.Actors, options.ConfigureAkka, options.ConfigureHost }
-            .SelectMany(code => code?.GetInvocationList() ?? []).Select(code => code.Method).Concat(_reflected));
+    private HashSet<MethodBase> StartUpCode() => _code.ReachedFrom(_captured.Methods.Concat(_reflected));
 
     private void NoteActor(Start start, Type actor)
     {
@@ -195,7 +227,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
             if (message is ActorStarted started && ApplicationCode.Owns(started.ActorType)
                 && started.Subject.Path.Elements is not ["system", _])
             {
-                check.NoteActor(this, started.ActorType);
+                check.NoteActor(this, OriginalCode.Of(started.ActorType));
             }
         }
     }

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Hosting;
 
 namespace ActorLab.Testing;
 
@@ -9,58 +10,70 @@ namespace ActorLab.Testing;
 /// This finds such code that may store something.
 /// </summary>
 /// <param name="code">Follows calls.</param>
-/// <param name="actors">The classes of the crashed node's actors.</param>
-/// <param name="services">The classes of its services.</param>
-/// <param name="methods">All that it may have run.</param>
+/// <param name="services">The classes and interfaces of the services that the crashed node's host has made.</param>
+/// <param name="methods">All that the node may have run.</param>
+/// <param name="doubles">The classes of the objects that the spec gives to all nodes.</param>
 internal sealed class WorkAfterCrash(
-    ApplicationCode code, IEnumerable<Type> actors, IEnumerable<Type> services, IReadOnlyCollection<MethodBase> methods)
+    ApplicationCode code, IEnumerable<Type> services, IReadOnlyCollection<MethodBase> methods, IReadOnlyCollection<Type> doubles)
 {
-    private static readonly Type[] Timers = [typeof(System.Threading.Timer), typeof(System.Timers.Timer), typeof(PeriodicTimer)];
-
     public IEnumerable<LateWrite> Find() =>
     [
-        .. MethodsNamed(actors, "PostStop").SelectMany(stop => WritesAtStop(stop, StoreCalls.MayStore)),
-        .. MethodsNamed(services, "Dispose", "DisposeAsync").SelectMany(stop => WritesAtStop(stop, StoreCalls.WritesOutsideProcess)),
+        .. Named("PostStop", "AroundPostStop").SelectMany(stop => WritesAtStop(stop, StoreCalls.MayStore)),
+        .. Disposals().Where(IsOfService).SelectMany(stop => WritesAtStop(stop, WritesOutsideNode)),
+        .. Named("ExecuteAsync").Where(run => run.DeclaringType!.IsAssignableTo(typeof(BackgroundService))).SelectMany(WritesOfService),
         .. methods.SelectMany(Instruction.AllOf).SelectMany(WritesInBackground),
     ];
 
-    private static IEnumerable<MethodBase> MethodsNamed(IEnumerable<Type> types, params string[] names) =>
-        from type in types.SelectMany(ApplicationCode.WithBases)
-        from name in names
-        select type.GetMethod(name, ApplicationCode.DeclaredInstance, []) into method
-        where method is not null
-        select method;
+    /// <summary>Whether a service's <c>StopAsync</c> does no more than a real crash: it closes files and ports, and ends work.</summary>
+    public bool OnlyClosesAtStop(Type service) => MethodsOf(service, nameof(IHostedService.StopAsync)).FirstOrDefault() is { } stop
+        && StepsFrom([stop]) is var steps
+        && steps.Any(step => StoreCalls.Closes(step) || BackgroundWork.IsEndedBy(step))
+        && !steps.Any(step => step.Member?.DeclaringType?.Namespace?.Split('.')[0] == "Akka")
+        && !WritesAtStop(stop, WritesOutsideNode).Any();
 
-    /// <summary>Recognises a timer, a thread, an <c>async void</c> call, and a task that is neither awaited nor piped.</summary>
-    private static bool StartsBackgroundWork(Instruction step) => step.Member switch
+    private static IEnumerable<MethodBase> MethodsOf(Type owner, params string[] names) =>
+        ApplicationCode.WithBases(owner).SelectMany(type => type.GetMethods(ApplicationCode.DeclaredInstance))
+            .Where(method => names.Contains(method.Name));
+
+    private IEnumerable<MethodBase> Named(params string[] names) => methods.Where(method => names.Contains(method.Name.Split('.')[^1]));
+
+    private IEnumerable<MethodBase> Disposals() => Named("Dispose", "DisposeAsync")
+        .Where(method => method.DeclaringType is { } type
+            && !type.IsDefined(typeof(CompilerGeneratedAttribute)) && !ApplicationCode.IsTest(type));
+
+    private bool IsOfService(MethodBase method) =>
+        services.Any(service => service.IsAssignableTo(method.DeclaringType) || service.IsAssignableFrom(method.DeclaringType));
+
+    private bool WritesOutsideNode(Instruction step) => StoreCalls.WritesOutsideProcess(step) || StoreCalls.WritesTo(doubles, step);
+
+    private IEnumerable<LateWrite> WritesAtStop(MethodBase stop, Func<Instruction, bool> stores)
     {
-        _ when !ApplicationCode.IsInProject(step.Method.DeclaringType) || ApplicationCode.IsTest(step.Method.DeclaringType!) => false,
-        ConstructorInfo { DeclaringType: var type } => type == typeof(System.Threading.Timer) || type == typeof(Thread),
-        MethodInfo { Name: "add_Elapsed" or "CreateTimer" or nameof(ThreadPool.QueueUserWorkItem) } => true,
-        MethodInfo callee when callee.ReturnType == typeof(void) =>
-            step.Is("call") && ApplicationCode.IsInProject(callee.DeclaringType) && callee.IsDefined(typeof(AsyncStateMachineAttribute)),
-        MethodInfo { Name: not "PipeTo" } when step.LoadedType?.IsAssignableTo(typeof(Task)) == true =>
-            step.Consumer()?.Step is { } next && (next.Is("pop")
-                || (next.Is("stfld") && !next.Member!.DeclaringType!.IsDefined(typeof(CompilerGeneratedAttribute)))),
-        _ => false,
-    };
+        var steps = StepsFrom([stop]);
+        var writes = steps.Where(step => stores(step) || (StoreCalls.ClosesBuffer(step) && WritesByClosing(stop.DeclaringType!)));
 
-    private static bool EndsBackgroundWork(Instruction step) => step.Member is { DeclaringType: var type, Name: var name }
-        && ((type == typeof(CancellationTokenSource) && name is "Cancel" or "CancelAsync")
-            || (Timers.Contains(type) && name is "Dispose" or "DisposeAsync" or "Stop"));
+        // A call through IDisposable does not say whose Dispose it runs. One in a finally block belongs to foreach or using.
+        if (steps.Any(step => StoreCalls.Closes(step) && step.Member!.DeclaringType!.IsInterface && !BackgroundWork.IsInFinally(step)))
+        {
+            writes = writes.Concat(StepsFrom(Disposals()).Where(WritesOutsideNode));
+        }
 
-    private IEnumerable<LateWrite> WritesAtStop(MethodBase stop, Func<Instruction, bool> stores) =>
-        from step in StepsFrom([stop])
-        where stores(step) || (StoreCalls.ClosesBuffer(step) && LeavesBufferUnflushed(stop.DeclaringType!))
-        select new LateWrite(stop, step.Member!, IsInBackground: false);
+        return writes.Select(step => new LateWrite(stop, step.Member!, IsInBackground: false));
+    }
 
-    private bool LeavesBufferUnflushed(Type owner) => StepsOf(owner) is var steps
-        && steps.Any(StoreCalls.FillsBuffer) && !steps.Any(StoreCalls.FlushesBuffer);
+    private bool WritesByClosing(Type owner)
+    {
+        var steps = StepsFrom(owner.GetMembers(ApplicationCode.DeclaredInstance).OfType<MethodBase>());
+        return (steps.Any(StoreCalls.FillsBuffer) && !steps.Any(StoreCalls.FlushesBuffer)) || steps.Any(StoreCalls.AsksToDeleteOnClose);
+    }
 
-    /// <summary>Work that tells an actor when it is done is waited for, and work that its owner ends when it stops is over.</summary>
+    /// <summary>Disposing of a <see cref="BackgroundService"/> cancels its token.</summary>
+    private IEnumerable<LateWrite> WritesOfService(MethodBase run) =>
+        WritesAfterCancellation(StepsFrom([run])).Select(step => new LateWrite(run, step.Member!, IsInBackground: true));
+
     private IEnumerable<LateWrite> WritesInBackground(Instruction start)
     {
-        if (!StartsBackgroundWork(start))
+        var owner = start.Method.DeclaringType!;
+        if (!BackgroundWork.IsStartedBy(start) || !ApplicationCode.IsInProject(owner) || ApplicationCode.IsTest(owner))
         {
             return [];
         }
@@ -69,13 +82,36 @@ internal sealed class WorkAfterCrash(
         var takesFunction = callee.GetParameters().Any(parameter => parameter.ParameterType.IsSubclassOf(typeof(Delegate)));
         var functions = Instruction.AllOf(start.Method)[..start.Index].Where(step => takesFunction && step.Is("ldftn")).TakeLast(1);
         var work = StepsFrom([callee, .. functions.Select(step => step.Member).OfType<MethodBase>()]).Append(start).ToList();
-        if (work.Any(step => step.Member?.Name is "Tell" or "PipeTo") || IsEndedAtStop(start.Method))
+        return LateWritesOf(start, work).Select(step => new LateWrite(start.Method, step.Member!, IsInBackground: true));
+    }
+
+    private IEnumerable<Instruction> LateWritesOf(Instruction start, List<Instruction> work)
+    {
+        if (BackgroundWork.IsCallbackAtStop(start))
         {
-            return [];
+            return work.Where(WritesOutsideNode);
         }
 
-        return work.Where(StoreCalls.WritesOutsideProcess).Select(step => new LateWrite(start.Method, step.Member!, IsInBackground: true));
+        if (IsEndedAtStop(start.Method))
+        {
+            return BackgroundWork.IsTimer(start) ? [] : WritesAfterCancellation(work);
+        }
+
+        // Work that runs once, and tells an actor when it is done, is waited for.
+        var runsOnce = !BackgroundWork.IsTimer(start) && !work.Any(BackgroundWork.Repeats);
+        var lastReport = work.FindLastIndex(step => step.Member?.Name is "Tell" or "PipeTo");
+        return runsOnce && lastReport >= 0
+            ? work.Skip(lastReport).TakeWhile(step => step.Method == work[lastReport].Method).Where(LeadsToWrite)
+            : work.Where(WritesOutsideNode);
     }
+
+    /// <summary>A write that is under way when its work is cancelled could also have ended just before a real crash.</summary>
+    private IEnumerable<Instruction> WritesAfterCancellation(List<Instruction> work) => work.Any(BackgroundWork.IgnoresCancellation)
+        ? work.Where(WritesOutsideNode)
+        : work.Where(step => step.Member is MethodInfo && BackgroundWork.MayFollowCancellation(step) && LeadsToWrite(step));
+
+    private bool LeadsToWrite(Instruction step) =>
+        WritesOutsideNode(step) || (step.Member is MethodInfo callee && StepsFrom([callee]).Any(WritesOutsideNode));
 
     private bool IsEndedAtStop(MethodBase starter)
     {
@@ -85,10 +121,14 @@ internal sealed class WorkAfterCrash(
             owner = outer;
         }
 
-        return StepsFrom(MethodsNamed([owner], "PostStop", "Dispose", "DisposeAsync")).Any(EndsBackgroundWork);
-    }
+        var stops = MethodsOf(owner, "PostStop", "Dispose", "DisposeAsync");
+        if (owner.IsAssignableTo(typeof(IHostedService)) && OnlyClosesAtStop(owner))
+        {
+            stops = stops.Concat(MethodsOf(owner, nameof(IHostedService.StopAsync)));
+        }
 
-    private List<Instruction> StepsOf(Type owner) => StepsFrom(owner.GetMembers(ApplicationCode.DeclaredInstance).OfType<MethodBase>());
+        return owner.IsAssignableTo(typeof(BackgroundService)) || StepsFrom(stops).Any(BackgroundWork.IsEndedBy);
+    }
 
     private List<Instruction> StepsFrom(IEnumerable<MethodBase> entries) => [.. code.ReachedFrom(entries).SelectMany(Instruction.AllOf)];
 

@@ -1,9 +1,14 @@
+using System.Runtime.Loader;
+
 namespace ActorLab.Seeded;
 
 /// <summary>An assembly that a program loads by itself must be rewritten too, or it would look for static fields where they were.</summary>
 internal static class LoadingHooks
 {
     private const string Context = "System.Runtime.Loader.AssemblyLoadContext";
+
+    /// <summary>The name of the context in which a multi-node spec reads its application's original code, which it never runs.</summary>
+    private const string OriginalCode = "ActorLab.OriginalCode";
 
     private static IUsersAssemblies? Program => World.Current.Process.Assemblies as IUsersAssemblies;
 
@@ -19,7 +24,7 @@ internal static class LoadingHooks
     [Hook(Context, "LoadFromStream(Stream,Stream)", IsBefore = true)]
     public static void LoadStream(object context, ref Stream assembly, ref Stream? symbols)
     {
-        if (Program is not { } program || assembly is not { CanSeek: true })
+        if (Program is not { } program || assembly is not { CanSeek: true } || context is AssemblyLoadContext { Name: OriginalCode })
         {
             return;
         }
