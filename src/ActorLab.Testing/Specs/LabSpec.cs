@@ -168,7 +168,7 @@ public sealed class LabSpec : IAsyncDisposable
         var boots = names.ToDictionary(name => name, name => this[name].End());
         foreach (var name in names)
         {
-            _statics?.NoteCrash(name);
+            _statics?.NoteEnd(name, isGraceful: boots[name].System.WhenTerminated.IsCompleted);
         }
 
         await Task.WhenAll(names.Where(_ => _options.IsPlain).Select(name => Silence(name, boots[name])));

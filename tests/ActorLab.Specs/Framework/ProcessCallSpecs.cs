@@ -21,6 +21,11 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
         void Save(int count);
     }
 
+    private interface IBus
+    {
+        int Publish<T>(T message);
+    }
+
     [Theory(Timeout = LabSpec.Limit)]
     [InlineData(typeof(OwnerByHash), "OwnerByHash.Answer uses a hash code")]
     [InlineData(typeof(OwnerByTuple), "OwnerByTuple.Answer uses a hash code")]
@@ -39,6 +44,9 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
     [InlineData(typeof(SetsDefaultOnRequest), "SetsDefaultOnRequest.Answer may set up CultureInfo on only some nodes")]
     [InlineData(typeof(ListensToProcess), "ListensToProcess.Answer uses DiagnosticListener")]
     [InlineData(typeof(OwnerByProcessId), "OwnerByProcessId.Answer uses the id or the start time of its process")]
+    [InlineData(typeof(SignsWithNewKey), "SignsWithNewKey.Answer uses a static value that every process draws at random")]
+    [InlineData(typeof(LogsIn), "The nodes n1, n2 have shared the static field LogsIn.Client")]
+    [InlineData(typeof(UsesGenericBus), "The nodes n1, n2 have shared the static field Topic.Messages")]
     [InlineData(typeof(DrawsFromSeed), "The nodes n1, n2 have shared the static field DrawsFromSeed.Codes")]
     [InlineData(typeof(VersionsByStopwatch), "The nodes n1, n2 have shared the static field VersionsByStopwatch.Clock")]
     public async Task What_only_one_process_has_in_common_leaves_the_spec_undecided(Type actor, string reason)
@@ -264,6 +272,45 @@ public sealed class ProcessCallSpecs(ITestOutputHelper output)
         public RegistersAtStart() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
 
         protected override object Answer(string name) => name;
+    }
+
+    private sealed class SignsWithNewKey : Answering
+    {
+        private static readonly ECDsa Key = ECDsa.Create();
+
+        protected override object Answer(string name) => Key.SignData("order 1"u8, HashAlgorithmName.SHA256);
+    }
+
+    private sealed class LogsIn : Answering
+    {
+        private static readonly HttpClient Client = new();
+
+        protected override object Answer(string name)
+        {
+            Client.DefaultRequestHeaders.From = null;
+            return name;
+        }
+    }
+
+    private sealed class Bus : IBus
+    {
+        public int Publish<T>(T message)
+        {
+            Topic<T>.Messages.Enqueue(message);
+            return Topic<T>.Messages.Count;
+        }
+
+        private static class Topic<T>
+        {
+            public static readonly ConcurrentQueue<T> Messages = [];
+        }
+    }
+
+    private sealed class UsesGenericBus : Answering
+    {
+        private readonly IBus[] _buses = [new Bus()];
+
+        protected override object Answer(string name) => _buses[0].Publish(name);
     }
 
     private sealed class DrawsFromSeed : Answering

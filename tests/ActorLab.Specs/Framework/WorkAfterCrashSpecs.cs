@@ -1,3 +1,4 @@
+using System.Threading.Tasks.Dataflow;
 using Akka.Actor;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -17,6 +18,9 @@ public sealed class WorkAfterCrashSpecs(ITestOutputHelper output)
     [InlineData(typeof(CallsUnknownMethod), "the background work of CallsUnknownMethod.Answer")]
     [InlineData(typeof(CleansUpWhenCancelled), "the background work of CleansUpWhenCancelled.Answer")]
     [InlineData(typeof(AnswersBeforeItWrites), "the background work of AnswersBeforeItWrites..ctor")]
+    [InlineData(typeof(PipesItsWriteAndAnswers), "the background work of PipesItsWriteAndAnswers.Answer")]
+    [InlineData(typeof(SchedulesItsWrite), "the background work of SchedulesItsWrite.Answer")]
+    [InlineData(typeof(WritesInDataflow), "the background work of WritesInDataflow..ctor")]
     [InlineData(typeof(DeletesOnClose), "DeletesOnClose.PostStop")]
     [InlineData(typeof(DisposesOfOutbox), "DisposesOfOutbox.PostStop")]
     public async Task A_write_that_may_follow_a_crash_leaves_the_spec_undecided(Type actor, string work)
@@ -88,6 +92,18 @@ public sealed class WorkAfterCrashSpecs(ITestOutputHelper output)
     [InlineData(typeof(PipesItsWrite))]
     [InlineData(typeof(EndsItsTimer))]
     public Task A_write_that_is_awaited_or_ends_with_its_actor_passes(Type actor) => AskAndCrash(With(actor));
+
+    [Fact(Timeout = LabSpec.Limit)]
+    public async Task A_write_at_a_graceful_stop_passes()
+    {
+        await using var spec = await LabSpec.Start(output, With(typeof(FlushesAtStop)));
+        await spec.RunOn(spec.Names, Ask);
+
+        await spec[n2].System.Terminate();
+        await spec.Crash(n2);
+
+        await spec.RunOn([n1], Ask);
+    }
 
     private static SpecOptions With(Type actor) => new()
     {
@@ -254,6 +270,32 @@ public sealed class WorkAfterCrashSpecs(ITestOutputHelper output)
             client.Tell(name);
             await TextWriter.Null.WriteLineAsync(name);
         }
+    }
+
+    private sealed class PipesItsWriteAndAnswers : Answering
+    {
+        protected override object Answer(string name)
+        {
+            _ = TextWriter.Null.WriteLineAsync(name).PipeTo(ActorRefs.Nobody);
+            Sender.Tell(name);
+            return name;
+        }
+    }
+
+    private sealed class SchedulesItsWrite : Answering
+    {
+        protected override object Answer(string name)
+        {
+            Context.System.Scheduler.Advanced.ScheduleOnce(TimeSpan.FromHours(1), Stream.Null.Flush);
+            return name;
+        }
+    }
+
+    private sealed class WritesInDataflow : Answering
+    {
+        private readonly ActionBlock<string> _writer = new(name => TextWriter.Null.WriteLine(name));
+
+        protected override object Answer(string name) => _writer.Post(name);
     }
 
     private sealed class DeletesOnClose : Answering

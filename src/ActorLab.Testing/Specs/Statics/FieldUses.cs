@@ -94,7 +94,7 @@ internal sealed partial class FieldUses(MethodBase[] methods)
 
     /// <summary>Whether the field is not the compiler's, a thread's or a test class's.</summary>
     private static bool IsApplications(FieldInfo field) =>
-        field.DeclaringType is { ContainsGenericParameters: false } type
+        field.DeclaringType is { } type && (!type.ContainsGenericParameters || ApplicationCode.IsInProject(type))
         && !type.IsDefined(typeof(CompilerGeneratedAttribute))
         && !field.IsDefined(typeof(ThreadStaticAttribute))
         && !ApplicationCode.IsTest(type);
@@ -121,9 +121,22 @@ internal sealed partial class FieldUses(MethodBase[] methods)
     {
         var type = field.FieldType;
         var isStateful = NamespacesWithHiddenState.Contains(type.Namespace) || TypesWithHiddenState.Contains(type.Name);
-        return IsSynchronizer(type)
+        return IsSynchronizer(type) || IsReconfigured(field)
             || (field.IsStatic && ApplicationCode.IsInProject(field.DeclaringType) && (isStateful || IsSeededRandom(field))
                 && _uses[field].Any(load => load.Is("ldsfld") && !(load.Consumer() is var (call, _) && IsOnlyLogged(call))));
+    }
+
+    /// <summary>Recognises a setter that is reached through a library's static object, such as the headers of an HTTP client.</summary>
+    private bool IsReconfigured(FieldInfo field)
+    {
+        return field.IsStatic && ApplicationCode.IsInProject(field.DeclaringType) && !ApplicationCode.Owns(field.FieldType)
+            && !FieldContents.IsContainer(field.FieldType) && !field.FieldType.Name.StartsWith("AsyncLocal", StringComparison.Ordinal)
+            && !field.FieldType.Name.StartsWith("ThreadLocal", StringComparison.Ordinal)
+            && _uses[field].Any(load => load.Is("ldsfld") && !load.Method.IsConstructor && LeadsToSetter(load));
+
+        static bool LeadsToSetter(Instruction load) => load.Consumer() is ({ Member: MethodInfo { IsStatic: false } callee } call, true)
+            && (IsNamed(callee, ["set_"]) || (load.Member is MethodInfo && IsNamed(callee, Writers))
+                || (IsNamed(callee, ["get_"]) && LeadsToSetter(call)));
     }
 
     /// <summary>Recognises a flag or a count that is changed in several places, such as before and after some work.</summary>

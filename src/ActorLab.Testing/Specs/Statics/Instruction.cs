@@ -188,7 +188,11 @@ internal sealed record Instruction(MethodBase Method, int Index, int Offset, OpC
             var member = method.Module.ResolveMember(
                 token, method.DeclaringType!.GetGenericArguments(), method.IsGenericMethod ? method.GetGenericArguments() : null);
             _ = member?.ToString(); // This loads the types of its signature.
-            return member;
+
+            // Each generic method names Store<T>.Items with a T of its own.
+            return member is FieldInfo { IsStatic: true, DeclaringType.ContainsGenericParameters: true }
+                ? member.DeclaringType!.GetGenericTypeDefinition().GetMemberWithSameMetadataDefinitionAs(member)
+                : member;
         }
         catch (Exception error) when (error is ArgumentException or IOException or TypeLoadException or MissingMemberException)
         {

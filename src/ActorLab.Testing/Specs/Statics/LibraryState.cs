@@ -23,7 +23,8 @@ internal static class LibraryState
         && step.Member?.DeclaringType is { } type && MayHaveState(type) && Changes(step) ? type : null;
 
     /// <summary>A listener of the whole process hears the other nodes, even if each node has one.</summary>
-    public static bool IsListenedToBy(Instruction step) => ChangedBy(step) is not null && step.Consumer()?.Step.Member?.Name == "Subscribe";
+    public static bool IsListenedToBy(Instruction step) => ChangedBy(step) is not null
+        && (step.Member!.Name.EndsWith("Listener", StringComparison.Ordinal) || step.Consumer()?.Step.Member?.Name == "Subscribe");
 
     private static bool MayHaveState(Type type) => !ApplicationCode.Owns(type) && !OtherTypes.Contains(type)
         && !OtherNamespaces.Any(start => type.Namespace?.StartsWith(start, StringComparison.Ordinal) == true);

@@ -31,6 +31,11 @@ internal static class ProcessCalls
     /// <summary>Recognises <c>lock</c> on a static object or an interned string, in a method that writes to a file or a server.</summary>
     private static bool LocksProcessAroundWrite(Instruction step, ApplicationCode code)
     {
+        if (step.Method.IsStatic && step.Method.MethodImplementationFlags.HasFlag(MethodImplAttributes.Synchronized))
+        {
+            return ApplicationCode.IsInProject(step.Method.DeclaringType) && StoreCalls.WritesOutsideProcess(step);
+        }
+
         if (step.Member?.Name is not (nameof(Monitor.Enter) or nameof(Lock.EnterScope))
             || step.Member.DeclaringType!.Namespace != "System.Threading" || !ApplicationCode.IsInProject(step.Method.DeclaringType))
         {
@@ -84,12 +89,17 @@ internal static class ProcessCalls
 
         var body = Instruction.AllOf(initializer);
         var store = Array.FindIndex(body, step => step.Is("stsfld") && step.Member == field);
-        return body.Take(store).Reverse().TakeWhile(step => !step.Is("stsfld")).Any(step =>
-            step.Member is MethodInfo { DeclaringType: var type } callee
-            && (type == typeof(RandomNumberGenerator) ? callee.Name != "Create"
-                : type == typeof(Random) ? !callee.IsStatic
-                : callee.Name is nameof(Guid.NewGuid) or nameof(Guid.CreateVersion7)));
+        return body.Take(store).Reverse().TakeWhile(step => !step.Is("stsfld")).Select(step => step.Member).OfType<MethodInfo>().Any(Draws);
     }
+
+    private static bool Draws(MethodInfo callee) => callee.DeclaringType switch
+    {
+        var type when type == typeof(RandomNumberGenerator) => callee.Name != "Create",
+        var type when type == typeof(Random) => !callee.IsStatic,
+        var type when type!.IsSubclassOf(typeof(AsymmetricAlgorithm)) || type.IsSubclassOf(typeof(SymmetricAlgorithm)) =>
+            callee.Name == "Create" && !callee.GetParameters().Any(given => given.Name == "parameters"),
+        _ => callee.Name is nameof(Guid.NewGuid) or nameof(Guid.CreateVersion7),
+    };
 
     /// <summary>Entity Framework's, or a shared one of SQLite.</summary>
     private static bool OpensDatabaseInMemory(Instruction step) => step.Member?.Name == "UseInMemoryDatabase"

@@ -24,6 +24,13 @@ internal sealed class StaticStateCheck(SpecOptions options)
     private readonly Dictionary<FieldInfo, FieldContents> _firstContents = [];
     private bool _hasStarted;
 
+    private enum Ending
+    {
+        None,
+        Stopped,
+        Crashed,
+    }
+
     /// <summary>Notes which actors, services and plug-ins run in a new actor system.</summary>
     public void Watch(NodeId node, ActorSystem system, Type[] services)
     {
@@ -48,11 +55,13 @@ internal sealed class StaticStateCheck(SpecOptions options)
         }
     }
 
-    public void NoteCrash(NodeId node)
+    /// <param name="node">Its process would have ended.</param>
+    /// <param name="isGraceful">Whether its actor system had stopped before, as after a leave.</param>
+    public void NoteEnd(NodeId node, bool isGraceful)
     {
         lock (_gate)
         {
-            _starts.FindLast(start => start.Node == node)!.HasCrashed = true;
+            _starts.FindLast(start => start.Node == node)!.Ending = isGraceful ? Ending.Stopped : Ending.Crashed;
         }
     }
 
@@ -86,15 +95,20 @@ internal sealed class StaticStateCheck(SpecOptions options)
             RequireNothingOfProcess(codeOf.Values.SelectMany(code => code).CountBy(method => method)
                 .Where(starts => starts.Value > 1).Select(starts => starts.Key), uses);
             RequireLibrariesSetUpAlike([.. codeOf.Values.Select(code => code.ToHashSet())]);
-            foreach (var start in _starts.Where(start => start.HasCrashed))
+            foreach (var start in _starts.Where(start => start.Ending != Ending.None))
             {
-                RequireNothingStoredAfterCrash(start, codeOf[start]);
+                RequireNothingStoredAfterEnd(start, codeOf[start]);
             }
         }
     }
 
     private static bool HasHeldState(FieldInfo field, FieldContents first, FieldUses uses)
     {
+        if (field.DeclaringType!.ContainsGenericParameters)
+        {
+            return uses.HoldsState(field) || uses.HoldsPassingState(field); // Its type arguments are unknown, so it cannot be read.
+        }
+
         var last = FieldContents.Of(field);
         return uses.HoldsPassingState(field) || last.HasPassingState(uses) || last.HasStateSince(first, uses);
     }
@@ -134,16 +148,17 @@ internal sealed class StaticStateCheck(SpecOptions options)
         bool RunsAtEveryStart(MethodBase method) => !afterStart.Contains(method) && codeOfStarts.All(code => code.Contains(method));
     }
 
-    private void RequireNothingStoredAfterCrash(Start crashed, List<MethodBase> methods)
+    private void RequireNothingStoredAfterEnd(Start ended, List<MethodBase> methods)
     {
-        var writes = new WorkAfterCrash(_code, crashed.Services, methods, _captured.Classes).Find();
+        var late = new WorkAfterCrash(_code, ended.Services, methods, _captured.Classes);
+        var (writes, verb) = ended.Ending == Ending.Crashed ? (late.Find(), "crashed") : (late.FindAfterStop(), "stopped");
         if (writes.Where(write => !IsHarmless(write.Method)).MinBy(write => NameOf(write.Method)) is var (method, store, isInBackground))
         {
             var work = isInBackground ? $"the background work of {NameOf(method)}" : NameOf(method);
             throw new SpecFailure(
-                $"The spec is undecided. {crashed.Node} has crashed, but {work} still runs in a spec, and may store "
-                + $"something with {NameOf(store)}. Nothing runs after a real crash, so store what must last before you answer. "
-                + $"If no result depends on that call, {HowToAllow(method)}");
+                $"The spec is undecided. {ended.Node} has {verb}, but {work} still runs in a spec, and may store "
+                + $"something with {NameOf(store)}. Nothing runs after a real process has ended, so store what must last before you "
+                + $"answer, and clean up at the next start. If no result depends on that call, {HowToAllow(method)}");
         }
     }
 
@@ -154,7 +169,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
     {
         var users = nodes.Count == 1 ? $"Several starts of {nodes[0]}" : $"The nodes {string.Join(", ", nodes)}";
         return new SpecFailure(
-            $"The spec is undecided. {users} have shared the static field {NameOf(field)}, which the application changes and reads. "
+            $"The spec is undecided. {users} have shared the static field {NameOf(field)}, whose value changes while they read it. "
             + "A real node has its own, and loses it in a crash. The lab cannot tell whether a result depends on that. "
             + "If one does, keep the state in an actor, a journal or a service of the node. "
             + $"If none does, or the field stands for a database, {HowToAllow(field)}");
@@ -201,6 +216,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
         foreach (var field in uses.SuspectStatics().Where(field => !_firstContents.ContainsKey(field) && !IsHarmless(field)))
         {
             _firstContents[field] = uses.CountsFromZero(field) || atStartUp.IsChangedForOneNode(field)
+                || field.DeclaringType!.ContainsGenericParameters
                 ? FieldContents.Empty
                 : FieldContents.Of(field);
         }
@@ -215,7 +231,7 @@ internal sealed class StaticStateCheck(SpecOptions options)
 
         public HashSet<Type> Actors { get; } = [];
 
-        public bool HasCrashed { get; set; }
+        public Ending Ending { get; set; }
 
         public override ActorPath Path { get; } = new RootActorPath(AkkaAddress.AllSystems) / $"starts-{Guid.NewGuid()}";
 

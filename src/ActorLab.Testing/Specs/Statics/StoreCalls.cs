@@ -72,6 +72,10 @@ internal static class StoreCalls
 
     public static bool FlushesBuffer(Instruction step) => step.Member?.Name is "Flush" or "FlushAsync" or "set_AutoFlush";
 
+    /// <summary>These sinks of Akka.Streams write their buffer when their stream ends, as it does in a spec's crash.</summary>
+    public static bool MakesBufferedSink(Instruction step) =>
+        step.Member is { Name: "ToFile" or "FromOutputStream", DeclaringType.Namespace: "Akka.Streams.Dsl" };
+
     /// <summary>On Linux and macOS it is .NET that deletes such a file, so a crash leaves it behind.</summary>
     public static bool AsksToDeleteOnClose(Instruction step) => step.Code == OpCodes.Ldc_I4
         && ((FileOptions)step.Number).HasFlag(FileOptions.DeleteOnClose)

@@ -16,12 +16,19 @@ namespace ActorLab.Testing;
 internal sealed class WorkAfterCrash(
     ApplicationCode code, IEnumerable<Type> services, IReadOnlyCollection<MethodBase> methods, IReadOnlyCollection<Type> doubles)
 {
+    /// <summary>After a graceful stop, only the work that nothing ends is late.</summary>
+    public IEnumerable<LateWrite> FindAfterStop() => methods.SelectMany(Instruction.AllOf)
+        .Where(step => BackgroundWork.IsStartedBy(step) && !BackgroundWork.IsCallbackAtStop(step) && !IsEndedAtStop(step.Method))
+        .SelectMany(WritesInBackground);
+
     public IEnumerable<LateWrite> Find() =>
     [
         .. Named("PostStop", "AroundPostStop").SelectMany(stop => WritesAtStop(stop, StoreCalls.MayStore)),
         .. Disposals().Where(IsOfService).SelectMany(stop => WritesAtStop(stop, WritesOutsideNode)),
         .. Named("ExecuteAsync").Where(run => run.DeclaringType!.IsAssignableTo(typeof(BackgroundService))).SelectMany(WritesOfService),
-        .. methods.SelectMany(Instruction.AllOf).SelectMany(WritesInBackground),
+        .. methods.SelectMany(Instruction.AllOf).Where(BackgroundWork.IsStartedBy).SelectMany(WritesInBackground),
+        .. methods.SelectMany(Instruction.AllOf).Where(StoreCalls.MakesBufferedSink)
+            .Select(step => new LateWrite(step.Method, step.Member!, IsInBackground: true)),
     ];
 
     /// <summary>Whether a service's <c>StopAsync</c> does no more than a real crash: it closes files and ports, and ends work.</summary>
@@ -73,15 +80,14 @@ internal sealed class WorkAfterCrash(
     private IEnumerable<LateWrite> WritesInBackground(Instruction start)
     {
         var owner = start.Method.DeclaringType!;
-        if (!BackgroundWork.IsStartedBy(start) || !ApplicationCode.IsInProject(owner) || ApplicationCode.IsTest(owner))
+        if (!ApplicationCode.IsInProject(owner) || ApplicationCode.IsTest(owner))
         {
             return [];
         }
 
-        var callee = (MethodBase)start.Member!;
-        var takesFunction = callee.GetParameters().Any(parameter => parameter.ParameterType.IsSubclassOf(typeof(Delegate)));
-        var functions = Instruction.AllOf(start.Method)[..start.Index].Where(step => takesFunction && step.Is("ldftn")).TakeLast(1);
-        var work = StepsFrom([callee, .. functions.Select(step => step.Member).OfType<MethodBase>()]).Append(start).ToList();
+        // The call that hands a callback to a library runs at once, so it is not part of the later work.
+        List<Instruction> entries = [.. BackgroundWork.FunctionsOf(start), .. BackgroundWork.SetsCallback(start) ? [] : new[] { start }];
+        var work = StepsFrom(entries.Select(step => step.Member).OfType<MethodBase>()).Concat(entries).ToList();
         return LateWritesOf(start, work).Select(step => new LateWrite(start.Method, step.Member!, IsInBackground: true));
     }
 
@@ -94,11 +100,11 @@ internal sealed class WorkAfterCrash(
 
         if (IsEndedAtStop(start.Method))
         {
-            return BackgroundWork.IsTimer(start) ? [] : WritesAfterCancellation(work);
+            return BackgroundWork.SetsCallback(start) ? [] : WritesAfterCancellation(work);
         }
 
         // Work that runs once, and tells an actor when it is done, is waited for.
-        var runsOnce = !BackgroundWork.IsTimer(start) && !work.Any(BackgroundWork.Repeats);
+        var runsOnce = !BackgroundWork.SetsCallback(start) && !work.Any(BackgroundWork.Repeats);
         var lastReport = work.FindLastIndex(step => step.Member?.Name is "Tell" or "PipeTo");
         return runsOnce && lastReport >= 0
             ? work.Skip(lastReport).TakeWhile(step => step.Method == work[lastReport].Method).Where(LeadsToWrite)
