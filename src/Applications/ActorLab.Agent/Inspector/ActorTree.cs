@@ -90,16 +90,15 @@ public static class ActorTree
 
     public static IEnumerable<IActorRef> All(ExtendedActorSystem system) => Walk(system.Provider.RootGuardian, int.MaxValue);
 
-    /// <summary>The child of <c>/system</c> with this name, and all actors below it.</summary>
-    public static IEnumerable<IActorRef> OfSystem(ExtendedActorSystem system, string name) =>
-        ChildrenOf(system.SystemGuardian).Where(child => child.Path.Name == name).SelectMany(child => Walk(child, int.MaxValue));
-
     /// <summary>The shard regions that can host shards. Akka ends the name of each other one with "Proxy".</summary>
     public static IEnumerable<IActorRef> HostingRegions(ExtendedActorSystem system) =>
         Walk(system.SystemGuardian, depth: 2).Where(IsHostingRegion);
 
     public static bool IsHostingRegion(IActorRef actor) =>
         TypeOf(actor) == Region && !actor.Path.Name.EndsWith("Proxy", StringComparison.Ordinal);
+
+    /// <summary>An object that Akka replaces whenever the actor gains or loses a child. It is null before the actor has started.</summary>
+    public static object? VersionOfChildren(IActorRef actor) => (CellOf(actor) as ActorCell)?.ChildrenContainer;
 
     public static int QueuedFor(IActorRef actor) => CellOf(actor)?.NumberOfMessages ?? 0;
 

@@ -22,6 +22,8 @@ internal sealed class HoldUpWatch(ExtendedActorSystem system, bool hasAkkasResol
 
     private readonly TimeSpan _tickDuration = system.Settings.Config.GetTimeSpan("akka.scheduler.tick-duration");
     private Dictionary<IActorRef, (int Queued, TimeSpan For)> _waiting = [];
+    private List<IActorRef> _actors = [];
+    private List<(IActorRef Parent, object? Children)> _versions = [];
     private TimeSpan _schedulerLag;
     private TimeSpan _withoutResolver;
     private long _ticks;
@@ -30,9 +32,27 @@ internal sealed class HoldUpWatch(ExtendedActorSystem system, bool hasAkkasResol
     /// <returns>What is held up, as a clause; null if nothing is.</returns>
     public string? Look()
     {
-        var actors = Roots.SelectMany(root => ActorTree.OfSystem(system, root)).ToList();
-        string?[] troubles = [LookAtScheduler(), LookAtMailboxes(actors), LookAtResolver(actors)];
+        FindActors();
+        string?[] troubles = [LookAtScheduler(), LookAtMailboxes(_actors), LookAtResolver(_actors)];
         return Array.Find(troubles, trouble => trouble is not null);
+    }
+
+    /// <summary>The tree seldom changes, and walking it at every look would take a twentieth of a simulation's time.</summary>
+    private void FindActors()
+    {
+        if (_versions.Count > 0 && _versions.TrueForAll(known => known.Children == ActorTree.VersionOfChildren(known.Parent)))
+        {
+            return;
+        }
+
+        // Each version is read before its children, so a child that another thread adds meanwhile is found at the next look.
+        _versions = [(system.SystemGuardian, ActorTree.VersionOfChildren(system.SystemGuardian))];
+        _actors = [.. ActorTree.ChildrenOf(system.SystemGuardian).Where(child => Roots.Contains(child.Path.Name))];
+        for (var place = 0; place < _actors.Count; place++)
+        {
+            _versions.Add((_actors[place], ActorTree.VersionOfChildren(_actors[place])));
+            _actors.AddRange(ActorTree.ChildrenOf(_actors[place]));
+        }
     }
 
     private string? LookAtScheduler()
