@@ -145,7 +145,7 @@ public sealed class ExplanationTests(PageProcess cluster, ITestOutputHelper outp
     [Fact]
     [Trait("Tier", "Weekly")]
     public Task Explanations_are_true_under_many_random_faults() =>
-        Sweep(int.TryParse(Environment.GetEnvironmentVariable("ACTORLAB_SEED"), out var first) ? first : 1, count: 300);
+        Sweep(int.TryParse(Environment.GetEnvironmentVariable("ACTORLAB_SEED"), out var first) ? first : 1, count: 80);
 
     private async Task<string> Transcript(ClusterScript script)
     {

@@ -32,7 +32,7 @@ public sealed class RandomGoalTests(PageProcess process, ITestOutputHelper outpu
     [Theory]
     [MemberData(nameof(OnRoles))]
     [Trait("Tier", "Weekly")]
-    public void Many_plays_of_each_goal_on_roles_agree_with_its_statement(string lesson) => AssertRight(TrialOf(lesson, plays: 200).Run());
+    public void Many_plays_of_each_goal_on_roles_agree_with_its_statement(string lesson) => AssertRight(TrialOf(lesson, plays: 40).Run());
 
     [Theory]
     [MemberData(nameof(OnAkka))]

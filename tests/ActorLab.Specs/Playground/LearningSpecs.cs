@@ -95,11 +95,6 @@ public sealed class LearningSpecs
 
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
-    public Task Goals_in_the_checker_and_on_simulated_nodes_are_reached_by_clicks() =>
-        TakeAll(["locks", "cap", "proof-of-stake"]);
-
-    [ProgramFact("chromium", "chromium")]
-    [Trait("Tier", "Weekly")]
     public Task Every_goal_is_reached_by_clicks_and_every_lesson_runs_to_its_end() =>
         TakeAll(AlgorithmIndex.Course.All.Select(plan => plan.Name));
 

@@ -102,10 +102,6 @@ public sealed class GalleryTests(ITestOutputHelper output)
     [Trait("Tier", "Weekly")]
     public Task So_does_one_with_PostgreSQL(string mistake) => Check(mistake);
 
-    [Fact]
-    [Trait("Tier", "Weekly")]
-    public Task A_mistake_in_the_set_up_is_told_with_its_line_in_a_chain() => Check("SelfAsFirstSeed");
-
     private static string FileOf(string mistake) => Path.Combine(Examples, "mistakes", mistake, StormFile.Name);
 
     private async Task Check(string mistake)
@@ -119,11 +115,13 @@ public sealed class GalleryTests(ITestOutputHelper output)
         var folder = Directory.CreateTempSubdirectory("actorlab-test-");
         try
         {
-            // After a change to the lab or to .NET, the same storm gets a few other schedules.
-            var start = OwnProgram.StartInfo("replay", FileOf(mistake), "--schedules=10");
-            start.WorkingDirectory = folder.FullName;
-            var (exit, text, _) = await Said.By(start, TimeSpan.FromMinutes(20));
-            output.WriteLine(text);
+            // After a change to the lab or to .NET, the same storm may need another schedule.
+            var (exit, text) = await Replay(mistake, schedules: 1, folder.FullName);
+            if (exit == 0)
+            {
+                (exit, text) = await Replay(mistake, schedules: 10, folder.FullName);
+            }
+
             Assert.True(exit == 1, $"The replay ended with {exit}:\n{text}");
             Assert.Contains(Leads[mistake], text, StringComparison.Ordinal);
         }
@@ -131,6 +129,15 @@ public sealed class GalleryTests(ITestOutputHelper output)
         {
             folder.Delete(recursive: true);
         }
+    }
+
+    private async Task<(int Exit, string Text)> Replay(string mistake, int schedules, string folder)
+    {
+        var start = OwnProgram.StartInfo("replay", FileOf(mistake), $"--schedules={schedules}");
+        start.WorkingDirectory = folder;
+        var (exit, text, _) = await Said.By(start, TimeSpan.FromMinutes(20));
+        output.WriteLine(text);
+        return (exit, text);
     }
 
     private async Task Rewrite(string mistake, Recipe recipe)

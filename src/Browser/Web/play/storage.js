@@ -4,7 +4,7 @@ import { Listeners } from "../base/listeners.js";
 /** @type {Listeners<void>} Told after each write, also one of another tab. */
 export const writes = new Listeners();
 
-class Shelf {
+class BrowserStorage {
   /** @type {"full" | "blocked" | undefined} Why something is not stored. */
   refusal;
   /** @type {Map<string, string>} */
@@ -78,9 +78,9 @@ class Shelf {
   }
 }
 
-export const ofBrowser = new Shelf("localStorage");
+export const ofBrowser = new BrowserStorage("localStorage");
 
-export const ofTab = new Shelf("sessionStorage");
+export const ofTab = new BrowserStorage("sessionStorage");
 
 /** @param {string | undefined} text Gives undefined if it is missing or damaged. */
 export function parseStored(text) {

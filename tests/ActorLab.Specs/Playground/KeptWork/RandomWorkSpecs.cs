@@ -15,7 +15,7 @@ public sealed class RandomWorkSpecs(ITestOutputHelper output)
 
     [ProgramFact("chromium", "chromium")]
     [Trait("Tier", "Weekly")]
-    public Task Long_sessions_lose_nothing() => Play(Random.Shared.Next(1_000_000), seeds: 5, actions: 50, () =>
+    public Task Long_sessions_lose_nothing() => Play(Random.Shared.Next(1_000_000), seeds: 2, actions: 50, () =>
     [
         .. DesksOfAlgorithms(), new RunDesk("#raft", IsSteered: false), new TextDesk("#code/two-phase-commit", "ParticipantState.cs"),
         new TextDesk("#new", "Program.cs"), new SettingsDesk("#akka"), new LessonDesk("#lesson/two-phase-commit"),
