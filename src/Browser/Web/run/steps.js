@@ -1,6 +1,7 @@
 // <run-steps> says what has just happened, and why. The log of earlier steps is one click away.
 import { button, make, update } from "../base/dom.js";
 import { millis } from "../base/words.js";
+import { spelledOut } from "../stage/numbers.js";
 
 const USUALLY_SHOWN = 3;
 
@@ -32,9 +33,11 @@ export class RunSteps extends HTMLElement {
 
   #show() {
     const steps = this.#backend.scenario?.time?.steps.slice(this.#showsAll ? 0 : -USUALLY_SHOWN).reverse();
+    const numberName = this.#backend.scenario?.stage?.numberName;
     this.hidden = !steps;
     update(this.#list, steps, () => steps?.map(({ at, label, turn }) =>
-      make("li", {}, make("span", { class: "dim" }, label ?? millis(at)), " ", make("span", {}, turn.what, outcomeOf(turn)))));
+      make("li", {}, make("span", { class: "dim" }, label ?? millis(at)), " ",
+        make("span", {}, turn.what, outcomeOf({ ...turn, why: turn.why && spelledOut(turn.why, numberName) })))));
   }
 }
 
