@@ -35,10 +35,10 @@ public sealed partial class HeldTimeSpecs
         Assert.Contains("has not ended yet", await Says(lab, "decree propose blue --node n1 --timeout 1s"), StringComparison.Ordinal);
         await Says(lab, "decree propose red --node n3 --timeout 1s");
 
-        await StepUntil(page, "selects the proposal number 1.n3");
+        await StepUntil(page, "selects the proposal number 1 of n3");
         await page.Shows(".tally", "promises 0 of 2");
         await page.Shows(".flight", "Prepare");
-        await watcher.Shows("run-steps li", "selects the proposal number 1.n3");
+        await watcher.Shows("run-steps li", "selects the proposal number 1 of n3");
         await watcher.Shows("header .hint", "This link only watches");
         Assert.Equal(403, await watcher.EvaluateAsync<int>(
             "document.querySelector('run-view').backend.execute({ palette: 'time', command: 'step' }).next()"
