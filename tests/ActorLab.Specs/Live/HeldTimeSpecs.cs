@@ -35,7 +35,7 @@ public sealed partial class HeldTimeSpecs
         Assert.Contains("has not ended yet", await Says(lab, "decree propose blue --node n1 --timeout 1s"), StringComparison.Ordinal);
         await Says(lab, "decree propose red --node n3 --timeout 1s");
 
-        await StepUntil(page, "selects the proposal number 1 of n3");
+        await StepUntil(page, "selects the proposal number 1.n3", inLog: "selects the proposal number 1 of n3");
         await page.Shows(".tally", "promises 0 of 2");
         await page.Shows(".flight", "Prepare");
         await watcher.Shows("run-steps li", "selects the proposal number 1 of n3");
@@ -118,7 +118,7 @@ public sealed partial class HeldTimeSpecs
     private static TimeSpan Limit => LabProcess.StartLimit;
 
     /// <returns>The line of the step that says it.</returns>
-    private static async Task<string> StepUntil(IPage page, string words)
+    private static async Task<string> StepUntil(IPage page, string words, string? inLog = null)
     {
         for (var step = 0; step < MaxSteps; step++)
         {
@@ -126,7 +126,7 @@ public sealed partial class HeldTimeSpecs
             await page.Did("time step");
             if (await page.InnerTextAsync(".done li:first-child") is var line && line.Contains(words, StringComparison.Ordinal))
             {
-                await page.Shows("run-steps li:first-child", words);
+                await page.Shows("run-steps li:first-child", inLog ?? words);
                 return line;
             }
         }
