@@ -40,7 +40,7 @@ static async Task<int> Play(PlayRequest request)
 
     var watch = Stopwatch.StartNew();
     await using var progress = new System.Threading.Timer(
-        _ => Console.Error.WriteLine($"Trimming the engine and solving the puzzles: {watch.Elapsed.TotalSeconds:0} s so far."),
+        _ => Console.Error.WriteLine($"Building the playground, which takes minutes: {watch.Elapsed.TotalSeconds:0} s so far."),
         null, TimeSpan.Zero, TimeSpan.FromSeconds(10));
     return await SiteMaker.Make(inputs, isPublished: true).Play(request);
 }

@@ -72,7 +72,7 @@ internal static class PlayProject
             var routes = new PlayRoutes(session, access, console.Port, signals.Token);
             await console.Open(token, access, routes.Map).ConfigureAwait(false);
             terminal.Line($"Open {routes.NewLink()}", Tone.Strong);
-            terminal.Line($"pbm 127.0.0.1:{console.Port} drives the same run, and its live link prints another link. Ctrl-C ends it.");
+            terminal.Line($"pbm 127.0.0.1:{console.Port} drives the same run; type live link there for a new link. Ctrl-C ends it.");
             await session.Run().ConfigureAwait(false);
             return ExitCode.Success;
         }
