@@ -14,7 +14,7 @@ internal sealed class OriginalCode() : AssemblyLoadContext(ContextName, isCollec
 
     private const BindingFlags Declared = ApplicationCode.DeclaredInstance | BindingFlags.Static;
 
-    private static readonly OriginalCode? Originals = SimulatedTests.IsInSimulation ? new() : null;
+    private static readonly OriginalCode? Originals = AppContext.TryGetSwitch("ActorLab.IsSimulated", out _) ? new() : null;
 
     public static Assembly Of(Assembly running) => Originals?.LoadFromAssemblyName(running.GetName()) ?? running;
 
